@@ -5,12 +5,12 @@ import java.io.File;
 /** A fake job that has only a name and a root directory. */
 public final class JobDouble extends Job<JobDouble, RunDouble> {
     private final String name;
-    private final File folder;
+    private final File directory;
 
-    public JobDouble(String name, File folder) {
+    public JobDouble(String name, File directory) {
         super(null, name);
         this.name = name;
-        this.folder = folder;
+        this.directory = directory;
     }
 
     public String name() {
@@ -19,6 +19,6 @@ public final class JobDouble extends Job<JobDouble, RunDouble> {
 
     @Override
     public File getRootDir() {
-        return folder;
+        return directory;
     }
 }

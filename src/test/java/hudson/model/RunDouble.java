@@ -11,7 +11,7 @@ public final class RunDouble extends Run<JobDouble, RunDouble> implements RunWit
     public final List<Cause> causes = new ArrayList<>();
     public final List<ChangeLogSet<? extends ChangeLogSet.Entry>> changes = new ArrayList<>();
     /** The previous run, or null if there was none or it was deleted. */
-    public RunDouble before;
+    public RunDouble previous;
 
     private final JobDouble job;
     private final int number;
@@ -73,7 +73,7 @@ public final class RunDouble extends Run<JobDouble, RunDouble> implements RunWit
 
     @Override
     public RunDouble getPreviousBuild() {
-        return before;
+        return previous;
     }
 
     @Override

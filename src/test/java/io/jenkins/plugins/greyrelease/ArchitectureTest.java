@@ -31,7 +31,7 @@ class ArchitectureTest {
             .that(resideOutsideOfPackages("..harbor.api..", "..jira.api.."));
 
     @Test
-    void boxesKnowOnlyThoseBelow() {
+    void dependenciesFollowTheLayerDiagram() {
         classes()
                 .should(adhereToPlantUmlDiagram(
                         ArchitectureTest.class.getResource("/design.puml"),
@@ -60,7 +60,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void onlyAStrategyKnowsTheKindOfWorkload() {
+    void onlyStrategiesDependOnWorkloadKinds() {
         noClasses()
                 .that()
                 .resideInAPackage("..greyrelease.release..")
@@ -107,7 +107,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void timeIsHandedIn() {
+    void timeIsInjected() {
         noClasses()
                 .that()
                 .doNotBelongToAnyOf(LiveScheduler.class)
@@ -128,7 +128,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void chanceIsSeeded() {
+    void randomnessIsSeeded() {
         noClasses()
                 .that()
                 .doNotBelongToAnyOf(RandomIds.class)
@@ -147,14 +147,14 @@ class ArchitectureTest {
     }
 
     @Test
-    void exceptionsSayWhatHappened() {
-        DescribedPredicate<JavaCall<?>> saysNothing = DescribedPredicate.describe(
+    void exceptionsHaveAMessageOrCause() {
+        DescribedPredicate<JavaCall<?>> hasNoArguments = DescribedPredicate.describe(
                 "of an exception without a word",
                 call -> call instanceof JavaConstructorCall
                         && call.getTargetOwner().isAssignableTo(Throwable.class)
                         && call.getTarget().getRawParameterTypes().isEmpty()
                         // The compiler generates this call for an exhaustive switch.
                         && !call.getTargetOwner().isEquivalentTo(IncompatibleClassChangeError.class));
-        noClasses().should().callConstructorWhere(saysNothing).check(CODE);
+        noClasses().should().callConstructorWhere(hasNoArguments).check(CODE);
     }
 }

@@ -25,9 +25,9 @@ class ScenariosTest {
     private static final Pattern LINE = Pattern.compile("- \\[[ x]] (.*?)(?: — `.*`)?");
 
     @Test
-    void thePageTicksExactlyWhatTestsShow() throws IOException {
+    void pageTicksExactlyTheCoveredScenarios() throws IOException {
         List<String> lines = Files.readAllLines(PAGE);
-        List<String> ticked = ticked(lines, shown());
+        List<String> ticked = ticked(lines, coveredScenarios());
         if (Boolean.getBoolean("scenarios.write")) {
             Files.write(PAGE, ticked);
         }
@@ -35,23 +35,25 @@ class ScenariosTest {
     }
 
     @Test
-    void everyScenarioOfATestIsALineOfThePage() throws IOException {
+    void everyAnnotatedScenarioIsListedOnThePage() throws IOException {
         List<String> onPage = Files.readAllLines(PAGE).stream()
                 .map(LINE::matcher)
                 .filter(Matcher::matches)
                 .map(m -> m.group(1))
                 .toList();
-        assertThat(onPage).doesNotHaveDuplicates().containsAll(shown().keySet());
+        assertThat(onPage)
+                .doesNotHaveDuplicates()
+                .containsAll(coveredScenarios().keySet());
     }
 
-    private static List<String> ticked(List<String> lines, Map<String, SortedSet<String>> shown) {
+    private static List<String> ticked(List<String> lines, Map<String, SortedSet<String>> covered) {
         return lines.stream()
                 .map(line -> {
                     Matcher matcher = LINE.matcher(line);
                     if (!matcher.matches()) {
                         return line;
                     }
-                    SortedSet<String> tests = shown.get(matcher.group(1));
+                    SortedSet<String> tests = covered.get(matcher.group(1));
                     return tests == null
                             ? "- [ ] " + matcher.group(1)
                             : "- [x] " + matcher.group(1) + " — "
@@ -60,15 +62,15 @@ class ScenariosTest {
                 .toList();
     }
 
-    private static Map<String, SortedSet<String>> shown() {
-        Map<String, SortedSet<String>> shown = new TreeMap<>();
+    private static Map<String, SortedSet<String>> coveredScenarios() {
+        Map<String, SortedSet<String>> covered = new TreeMap<>();
         ReflectionSupport.findAllClassesInPackage(
                         ScenariosTest.class.getPackageName(), ScenariosTest::isTest, name -> true)
                 .stream()
                 .flatMap(type -> Stream.of(type.getDeclaredMethods()))
                 .filter(method -> method.isAnnotationPresent(Scenario.class))
-                .forEach(method -> note(method, shown));
-        return shown;
+                .forEach(method -> note(method, covered));
+        return covered;
     }
 
     private static boolean isTest(Class<?> type) {
@@ -78,10 +80,10 @@ class ScenariosTest {
                         .equals(ScenariosTest.class.getProtectionDomain().getCodeSource());
     }
 
-    private static void note(Method method, Map<String, SortedSet<String>> shown) {
+    private static void note(Method method, Map<String, SortedSet<String>> covered) {
         String test = method.getDeclaringClass().getSimpleName() + "." + method.getName();
         for (String scenario : method.getAnnotation(Scenario.class).value()) {
-            shown.computeIfAbsent(scenario, s -> new TreeSet<>()).add(test);
+            covered.computeIfAbsent(scenario, s -> new TreeSet<>()).add(test);
         }
     }
 }

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 /** Enforces style rules, such as method size and banned words. Each violation names its file and line. */
 class TidyTest {
 
-    private static final int METHOD = 60;
-    private static final int PARAMETERS = 6;
+    private static final int MAX_METHOD_LINES = 60;
+    private static final int MAX_PARAMETERS = 6;
 
     /** Matches a formatted method or constructor declaration up to its parameter list. */
     private static final Pattern METHOD_START = Pattern.compile(
@@ -34,21 +34,21 @@ class TidyTest {
 
     @Test
     void methodsAreShortAndTakeFewParameters() throws IOException {
-        List<String> complaints = new ArrayList<>();
+        List<String> violations = new ArrayList<>();
         for (Path file : sources()) {
-            complaints.addAll(methodComplaints(file.toString(), Files.readAllLines(file)));
+            violations.addAll(methodViolations(file.toString(), Files.readAllLines(file)));
         }
-        assertThat(complaints).isEmpty();
+        assertThat(violations).isEmpty();
     }
 
     /** A timeout of a few seconds fails on a busy machine. Use LastResort.MINUTES instead. */
     @Test
-    void testsWaitForWhatHappensAndNotForSeconds() throws IOException {
+    void testsUseNoShortTimeouts() throws IOException {
         assertThat(linesWith(SHORT_WAIT, "src/test")).isEmpty();
     }
 
     @Test
-    void nothingIsLeftForLater() throws IOException {
+    void sourcesContainNoBannedMarkersOrCalls() throws IOException {
         assertThat(linesWith(BANNED, "src")).isEmpty();
     }
 
@@ -57,11 +57,11 @@ class TidyTest {
         assertThat(linesWith(WIDE, "src")).isEmpty();
     }
 
-    private static List<String> linesWith(Pattern pattern, String folder) throws IOException {
+    private static List<String> linesWith(Pattern pattern, String directory) throws IOException {
         List<String> found = new ArrayList<>();
         Matcher matcher = pattern.matcher("");
         for (Path file : sources()) {
-            if (!file.startsWith(folder)) {
+            if (!file.startsWith(directory)) {
                 continue;
             }
             List<String> lines = Files.readAllLines(file);
@@ -77,20 +77,20 @@ class TidyTest {
     }
 
     @Test
-    void aLongMethodAndManyParametersAreFound() {
+    void longMethodsAndLongParameterListsAreDetected() {
         List<String> lines = new ArrayList<>(
                 List.of("    void tooMany(int a, int b, int c, int d, int e, int f, int g) {", "    }"));
         lines.add("    void tooLong() {");
-        for (int i = 0; i < METHOD; i++) {
+        for (int i = 0; i < MAX_METHOD_LINES; i++) {
             lines.add("        work();");
         }
         lines.add("    }");
-        assertThat(methodComplaints("A.java", lines))
+        assertThat(methodViolations("A.java", lines))
                 .containsExactly("A.java:1: 7 parameters, at most 6", "A.java:3: method of 62 lines, at most 60");
     }
 
-    static List<String> methodComplaints(String file, List<String> lines) {
-        List<String> complaints = new ArrayList<>();
+    static List<String> methodViolations(String file, List<String> lines) {
+        List<String> violations = new ArrayList<>();
         for (int start = 0; start < lines.size(); start++) {
             Matcher matcher = METHOD_START.matcher(lines.get(start));
             if (!lines.get(start).contains("(")
@@ -113,19 +113,19 @@ class TidyTest {
                 continue;
             }
             int parameters = parameters(head.toString());
-            if (parameters > PARAMETERS) {
-                complaints.add(file + ":" + (start + 1) + ": " + parameters + " parameters, at most " + PARAMETERS);
+            if (parameters > MAX_PARAMETERS) {
+                violations.add(file + ":" + (start + 1) + ": " + parameters + " parameters, at most " + MAX_PARAMETERS);
             }
             int end = open;
             while (end < lines.size() - 1 && !lines.get(end).equals(indent + "}")) {
                 end++;
             }
-            if (end - start + 1 > METHOD) {
-                complaints.add(
-                        file + ":" + (start + 1) + ": method of " + (end - start + 1) + " lines, at most " + METHOD);
+            if (end - start + 1 > MAX_METHOD_LINES) {
+                violations.add(file + ":" + (start + 1) + ": method of " + (end - start + 1) + " lines, at most "
+                        + MAX_METHOD_LINES);
             }
         }
-        return complaints;
+        return violations;
     }
 
     private static int parameters(String head) {

@@ -28,11 +28,11 @@ final class AppReader {
     }
 
     /** Fails with the first {@link KubeException}. A cluster without KEDA is not an error. */
-    CompletableFuture<ScaledAppSnapshot> look() {
-        return cluster.get(Kind.DEPLOYMENT, app.namespace(), app.app()).thenCompose(this::around);
+    CompletableFuture<ScaledAppSnapshot> read() {
+        return cluster.get(Kind.DEPLOYMENT, app.namespace(), app.app()).thenCompose(this::readRelatedObjects);
     }
 
-    private CompletableFuture<ScaledAppSnapshot> around(Deployment deployment) {
+    private CompletableFuture<ScaledAppSnapshot> readRelatedObjects(Deployment deployment) {
         var pods = items(Kind.POD, deployment.getSpec().getSelector());
         var hpas = items(Kind.HPA, Selector.EVERYTHING);
         var scaled = items(Kind.SCALED_OBJECT, Selector.EVERYTHING)
@@ -54,9 +54,9 @@ final class AppReader {
 
     /** Returns one reading for each policy, in order. Never fails. */
     CompletableFuture<List<MetricReading>> measure(ScaledAppSnapshot objects) {
-        List<CompletableFuture<MetricReading>> asked =
-                app.gauges().stream().map(source -> measure(source, objects)).toList();
-        return Futures.all(asked);
+        List<CompletableFuture<MetricReading>> readings =
+                app.targets().stream().map(source -> measure(source, objects)).toList();
+        return Futures.all(readings);
     }
 
     private CompletableFuture<MetricReading> measure(ScalingTarget source, ScaledAppSnapshot objects) {
@@ -73,10 +73,10 @@ final class AppReader {
                                         .map(UsageSample::of)
                                         .flatMap(Optional::stream)
                                         .toList())
-                        : new MetricReading.Failed(source.name(), words(Causes.of(failure))));
+                        : new MetricReading.Failed(source.name(), describe(Causes.of(failure))));
     }
 
-    private static String words(Throwable cause) {
+    private static String describe(Throwable cause) {
         return notServed(cause)
                 ? "the cluster serves no metrics.k8s.io: install metrics-server, or take a query instead"
                 : cause.getMessage();

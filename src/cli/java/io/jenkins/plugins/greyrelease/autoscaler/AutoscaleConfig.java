@@ -20,10 +20,10 @@ import java.util.Set;
  * @param every the polling interval for each app
  * @param apps at least one app, without duplicates
  */
-public record AutoscaleConfig(Duration every, List<AutoscaledApp> apps) {
-    private static final Duration EVERY = Duration.ofSeconds(15);
+public record AutoscaleConfig(Duration interval, List<AutoscaledApp> apps) {
+    private static final Duration DEFAULT_INTERVAL = Duration.ofSeconds(15);
     private static final String PERCENT = "[1-9]\\d{0,3}%";
-    private static final String ADDRESS = "https?://([A-Za-z0-9.-]+|\\[[0-9A-Fa-f:]+])(:\\d{1,5})?(/[\\w./~-]*)?";
+    private static final String URL_PATTERN = "https?://([A-Za-z0-9.-]+|\\[[0-9A-Fa-f:]+])(:\\d{1,5})?(/[\\w./~-]*)?";
     private static final String AMOUNT = "\\d{1,12}(\\.\\d{1,9})?(m|k|M|G|Ki|Mi|Gi)?";
 
     public AutoscaleConfig {
@@ -39,8 +39,8 @@ public record AutoscaleConfig(Duration every, List<AutoscaledApp> apps) {
     public static AutoscaleConfig read(String file, String text) {
         Problems problems = new Problems();
         YamlFields top = YamlFields.read("autoscale", file, text, problems);
-        Duration every = duration(top, "every", EVERY);
-        if (every.compareTo(Duration.ofSeconds(1)) < 0) {
+        Duration interval = duration(top, "every", DEFAULT_INTERVAL);
+        if (interval.compareTo(Duration.ofSeconds(1)) < 0) {
             top.bad("every", "must be at least 1s");
         }
         Optional<URI> prometheus = top.text("prometheus").flatMap(url -> uri(top, "prometheus", url));
@@ -58,7 +58,7 @@ public record AutoscaleConfig(Duration every, List<AutoscaledApp> apps) {
         }
         top.end();
         problems.throwIfAny("autoscale");
-        return new AutoscaleConfig(every, apps);
+        return new AutoscaleConfig(interval, apps);
     }
 
     private static AutoscaledApp app(YamlFields fields, Optional<URI> prometheus) {
@@ -66,16 +66,16 @@ public record AutoscaleConfig(Duration every, List<AutoscaledApp> apps) {
         String namespace = fields.text("namespace").orElse("default");
         List<String> clusters = fields.texts("clusters");
         ScalingRules rules = rules(fields);
-        List<ScalingTarget> gauges = new ArrayList<>();
+        List<ScalingTarget> targets = new ArrayList<>();
         for (YamlFields each : fields.children("policies")) {
-            source(each, prometheus).ifPresent(gauges::add);
+            source(each, prometheus).ifPresent(targets::add);
             each.end();
         }
-        if (gauges.isEmpty()) {
+        if (targets.isEmpty()) {
             fields.bad("policies", "at least one is needed, such as {cpu: 60%} or {query: …, target: …}");
         }
         fields.end();
-        return new AutoscaledApp(namespace, app, clusters, rules, gauges);
+        return new AutoscaledApp(namespace, app, clusters, rules, targets);
     }
 
     private static ScalingRules rules(YamlFields fields) {
@@ -88,8 +88,8 @@ public record AutoscaleConfig(Duration every, List<AutoscaledApp> apps) {
         }
         double tolerance = decimal(fields, "tolerance", ScalingRules.TOLERANCE * 100, 0, 99) / 100;
         double panic = decimal(fields, "panic", ScalingRules.PANIC, 0, 10);
-        boolean flood = panic == 0 || panic > 1;
-        if (!flood) {
+        boolean panicIsValid = panic == 0 || panic > 1;
+        if (!panicIsValid) {
             fields.bad("panic", "must be more than 1, such as 1.4, or 0 for never");
         }
         return new ScalingRules(
@@ -98,7 +98,7 @@ public record AutoscaleConfig(Duration every, List<AutoscaledApp> apps) {
                 duration(fields, "upCooldown", ScalingRules.UP_COOLDOWN),
                 duration(fields, "downCooldown", ScalingRules.DOWN_COOLDOWN),
                 tolerance,
-                flood ? panic : 0);
+                panicIsValid ? panic : 0);
     }
 
     private static Optional<ScalingTarget> source(YamlFields fields, Optional<URI> prometheus) {
@@ -149,33 +149,33 @@ public record AutoscaleConfig(Duration every, List<AutoscaledApp> apps) {
         return 1;
     }
 
-    private static double decimal(YamlFields fields, String key, double otherwise, double least, double most) {
+    private static double decimal(YamlFields fields, String key, double defaultValue, double min, double max) {
         Optional<String> text = fields.text(key);
         if (text.isEmpty()) {
-            return otherwise;
+            return defaultValue;
         }
         String digits = text.get().replace("%", "");
         if (digits.matches("\\d{1,4}(\\.\\d{1,4})?")) {
             double value = Double.parseDouble(digits);
-            if (value >= least && value <= most) {
+            if (value >= min && value <= max) {
                 return value;
             }
         }
-        fields.bad(key, "'" + text.get() + "' is not a number from " + least + " to " + most);
-        return otherwise;
+        fields.bad(key, "'" + text.get() + "' is not a number from " + min + " to " + max);
+        return defaultValue;
     }
 
-    private static Duration duration(YamlFields fields, String key, Duration otherwise) {
+    private static Duration duration(YamlFields fields, String key, Duration defaultValue) {
         try {
-            return fields.text(key).map(Durations::parse).orElse(otherwise);
+            return fields.text(key).map(Durations::parse).orElse(defaultValue);
         } catch (IllegalArgumentException e) {
             fields.bad(key, e.getMessage());
-            return otherwise;
+            return defaultValue;
         }
     }
 
     private static Optional<URI> uri(YamlFields fields, String key, String url) {
-        if (url.matches(ADDRESS)) {
+        if (url.matches(URL_PATTERN)) {
             return Optional.of(URI.create(url.endsWith("/") ? url.substring(0, url.length() - 1) : url));
         }
         fields.bad(key, "'" + url + "' is no address, such as http://prometheus:9090");

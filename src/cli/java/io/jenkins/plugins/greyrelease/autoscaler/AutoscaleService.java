@@ -38,7 +38,7 @@ public final class AutoscaleService {
             MetricQueries queries,
             Consumer<String> log) {
         String holder = "grey-autoscale-" + ids.next(10);
-        Surroundings around = new Surroundings(
+        Surroundings context = new Surroundings(
                 scheduler,
                 (cluster, app, serial) -> new LeaseKeeper(
                         new LeaseKeeper.Place(cluster, app.namespace(), "grey-autoscale-" + app.app(), holder),
@@ -51,7 +51,7 @@ public final class AutoscaleService {
         for (AutoscaledApp app : config.apps()) {
             for (FleetMember member : fleet.select(app.clusters())) {
                 if (member.allows(app.namespace())) {
-                    autoscalers.add(new Autoscaler(around, member.cluster(), app, config.every()));
+                    autoscalers.add(new Autoscaler(context, member.cluster(), app, config.interval()));
                 } else {
                     problems.add(app.key() + ": cluster " + member.name() + " is not open to its namespace");
                 }

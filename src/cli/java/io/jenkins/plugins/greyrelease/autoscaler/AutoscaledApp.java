@@ -12,10 +12,10 @@ import java.util.List;
  * @param gauges at least one; the target that requires the most pods wins
  */
 public record AutoscaledApp(
-        String namespace, String app, List<String> clusters, ScalingRules rules, List<ScalingTarget> gauges) {
+        String namespace, String app, List<String> clusters, ScalingRules rules, List<ScalingTarget> targets) {
     public AutoscaledApp {
         clusters = List.copyOf(clusters);
-        gauges = List.copyOf(gauges);
+        targets = List.copyOf(targets);
     }
 
     /** {@code namespace/app}. */

@@ -28,8 +28,8 @@ import java.util.function.Consumer;
  * <p>All work runs serially on the scheduler's threads.
  */
 final class Autoscaler {
-    private static final Duration AFTER_LOSS = Duration.ofSeconds(30);
-    private static final Duration AFTER_CONFLICT = Duration.ofSeconds(1);
+    private static final Duration LEASE_LOSS_DELAY = Duration.ofSeconds(30);
+    private static final Duration CONFLICT_RETRY_DELAY = Duration.ofSeconds(1);
 
     /** The dependencies shared by all autoscalers in a process. */
     record Surroundings(Scheduler scheduler, Leases leases, MetricQueries queries, Consumer<String> log) {}
@@ -40,30 +40,30 @@ final class Autoscaler {
         LeaseKeeper of(Cluster cluster, AutoscaledApp app, SerialExecutor serial);
     }
 
-    private final Surroundings around;
+    private final Surroundings context;
     private final Cluster cluster;
     private final AutoscaledApp app;
-    private final Duration every;
+    private final Duration interval;
     private final AppReader reader;
     private final SerialExecutor serial;
     private LeaseKeeper lease;
-    private ScalingHistory past;
+    private ScalingHistory history;
     private Scheduler.Timer timer;
-    private String lastSaid = "";
+    private String lastLogged = "";
     private boolean stopped;
 
-    Autoscaler(Surroundings around, Cluster cluster, AutoscaledApp app, Duration every) {
-        this.around = around;
+    Autoscaler(Surroundings context, Cluster cluster, AutoscaledApp app, Duration interval) {
+        this.context = context;
         this.cluster = cluster;
         this.app = app;
-        this.every = every;
-        this.reader = new AppReader(cluster, app, around.queries());
-        this.serial = new SerialExecutor(around.scheduler(), this::broken);
+        this.interval = interval;
+        this.reader = new AppReader(cluster, app, context.queries());
+        this.serial = new SerialExecutor(context.scheduler(), this::onUnexpectedError);
     }
 
     /** Starts the loop. Nothing is changed until the Lease is acquired. */
     void start() {
-        serial.execute(this::lead);
+        serial.execute(this::acquireLease);
     }
 
     /** Stops the loop. The future completes when the Lease is released, and never fails. */
@@ -82,99 +82,99 @@ final class Autoscaler {
 
     /** Describes the current decision without applying it. Needs no Lease and never fails. */
     CompletableFuture<ScalingPreview> preview() {
-        return reader.look()
+        return reader.read()
                 .thenCompose(objects -> objects.obstacle()
                         .map(CompletableFuture::completedFuture)
                         .orElseGet(() -> reader.measure(objects).thenApply(readings -> Scaling.decide(
                                         objects.replicas(),
-                                        objects.withGuests(cluster.name(), app.rules()),
+                                        objects.withFailoverPods(cluster.name(), app.rules()),
                                         readings,
                                         new ScalingHistory(Optional.empty(), Optional.empty()),
-                                        around.scheduler().elapsed())
+                                        context.scheduler().elapsed())
                                 .says())))
-                .handle((says, failure) -> new ScalingPreview(
+                .handle((message, failure) -> new ScalingPreview(
                         app.key(),
-                        line(failure == null ? says : Causes.words(failure)),
+                        line(failure == null ? message : Causes.describe(failure)),
                         Optional.ofNullable(failure).map(Causes::of)));
     }
 
-    private void lead() {
-        past = ScalingHistory.unknown(around.scheduler().elapsed());
-        lease = around.leases().of(cluster, app, serial);
-        LeaseKeeper mine = lease;
-        mine.acquire(() -> leaseChanged(mine), cause -> say(cause.getMessage()))
-                .thenRun(() -> serial.execute(() -> look(mine)));
+    private void acquireLease() {
+        history = ScalingHistory.unknown(context.scheduler().elapsed());
+        lease = context.leases().of(cluster, app, serial);
+        LeaseKeeper keeper = lease;
+        keeper.acquire(() -> leaseChanged(keeper), cause -> logOnce(cause.getMessage()))
+                .thenRun(() -> serial.execute(() -> reconcile(keeper)));
     }
 
-    private void leaseChanged(LeaseKeeper mine) {
-        if (mine != lease || stopped) {
+    private void leaseChanged(LeaseKeeper keeper) {
+        if (keeper != lease || stopped) {
             return;
         }
-        if (mine.lost()) {
-            say("the lease was taken by " + mine.other() + ", which scales it now");
+        if (keeper.lost()) {
+            logOnce("the lease was taken by " + keeper.otherHolder() + ", which scales it now");
             lease = null;
-            again(AFTER_LOSS, this::lead);
-        } else if (!mine.fresh() && !mine.other().isEmpty()) {
-            say("waits: " + mine.other() + " scales it");
+            schedule(LEASE_LOSS_DELAY, this::acquireLease);
+        } else if (!keeper.isRecentlyRenewed() && !keeper.otherHolder().isEmpty()) {
+            logOnce("waits: " + keeper.otherHolder() + " scales it");
         }
     }
 
     /** Does nothing if the given Lease has been lost. The next Lease starts its own reconcile loop. */
-    private void look(LeaseKeeper mine) {
-        if (stopped || lease != mine) {
+    private void reconcile(LeaseKeeper keeper) {
+        if (stopped || lease != keeper) {
             return;
         }
-        reader.look()
+        reader.read()
                 .thenCompose(objects -> objects.obstacle().isPresent()
                         ? CompletableFuture.completedFuture(new Seen(objects, null))
                         : reader.measure(objects).thenApply(readings -> new Seen(objects, decide(objects, readings))))
                 .whenComplete((seen, failure) -> serial.execute(() -> {
-                    if (stopped || lease != mine) {
+                    if (stopped || lease != keeper) {
                         return;
                     }
                     if (failure == null) {
-                        act(mine, seen);
+                        act(keeper, seen);
                     } else {
-                        say(Causes.words(failure));
-                        lookAgain(mine, every);
+                        logOnce(Causes.describe(failure));
+                        scheduleReconcile(keeper, interval);
                     }
                 }));
     }
 
     /** @param move null if scaling is blocked */
-    private record Seen(ScaledAppSnapshot objects, ScalingDecision move) {}
+    private record Seen(ScaledAppSnapshot objects, ScalingDecision decision) {}
 
     private ScalingDecision decide(ScaledAppSnapshot objects, List<MetricReading> readings) {
         return Scaling.decide(
                 objects.replicas(),
-                objects.withGuests(cluster.name(), app.rules()),
+                objects.withFailoverPods(cluster.name(), app.rules()),
                 readings,
-                past,
-                around.scheduler().elapsed());
+                history,
+                context.scheduler().elapsed());
     }
 
-    private void act(LeaseKeeper mine, Seen seen) {
-        if (seen.move() == null) {
-            past = ScalingHistory.unknown(around.scheduler().elapsed());
-            say(seen.objects().obstacle().orElseThrow());
-        } else if (!(seen.move() instanceof Scale scale)) {
-            stay(seen.move().says());
-        } else if (!mine.fresh()) {
-            say("waits until its lease is renewed; wanted " + scale.says());
+    private void act(LeaseKeeper keeper, Seen seen) {
+        if (seen.decision() == null) {
+            history = ScalingHistory.unknown(context.scheduler().elapsed());
+            logOnce(seen.objects().obstacle().orElseThrow());
+        } else if (!(seen.decision() instanceof Scale scale)) {
+            logUnchanged(seen.decision().says());
+        } else if (!keeper.isRecentlyRenewed()) {
+            logOnce("waits until its lease is renewed; wanted " + scale.says());
         } else {
-            write(mine, seen.objects(), scale);
+            write(keeper, seen.objects(), scale);
             return;
         }
-        lookAgain(mine, every);
+        scheduleReconcile(keeper, interval);
     }
 
-    private void write(LeaseKeeper mine, ScaledAppSnapshot objects, Scale scale) {
+    private void write(LeaseKeeper keeper, ScaledAppSnapshot objects, Scale scale) {
         String version = objects.deployment().getMetadata().getResourceVersion();
         Patch patch = Patch.merge("{\"metadata\":{\"resourceVersion\":\"" + version + "\"},\"spec\":{\"replicas\":"
                 + scale.replicas() + "}}");
         cluster.patch(Kind.DEPLOYMENT, app.namespace(), app.app(), patch, WriteOptions.FOR_REAL)
-                .whenComplete((done, failure) ->
-                        serial.execute(() -> lookAgain(mine, written(scale, failure) ? every : AFTER_CONFLICT)));
+                .whenComplete((done, failure) -> serial.execute(() ->
+                        scheduleReconcile(keeper, onWriteResult(scale, failure) ? interval : CONFLICT_RETRY_DELAY)));
     }
 
     /**
@@ -183,63 +183,63 @@ final class Autoscaler {
      *
      * @return false if the write conflicted with another client's change
      */
-    private boolean written(Scale scale, Throwable failure) {
-        Duration now = around.scheduler().elapsed();
+    private boolean onWriteResult(Scale scale, Throwable failure) {
+        Duration now = context.scheduler().elapsed();
         if (failure == null) {
-            past = past.and(scale, now);
-            say(scale.says());
+            history = history.after(scale, now);
+            logOnce(scale.says());
         } else if (Causes.of(failure) instanceof KubeException kube) {
             if (kube.reason() == Reason.CONFLICT) {
                 return false;
             }
             boolean unknown = kube.reason() == Reason.TIMEOUT || kube.reason() == Reason.UNREACHABLE;
-            past = unknown ? past.and(scale, now) : past;
-            say(kube.getMessage() + "; wanted " + scale.says());
+            history = unknown ? history.after(scale, now) : history;
+            logOnce(kube.getMessage() + "; wanted " + scale.says());
         } else {
-            say(Causes.of(failure).toString());
+            logOnce(Causes.of(failure).toString());
         }
         return true;
     }
 
-    private void lookAgain(LeaseKeeper mine, Duration delay) {
-        if (lease == mine) {
-            again(delay, () -> look(mine));
+    private void scheduleReconcile(LeaseKeeper keeper, Duration delay) {
+        if (lease == keeper) {
+            schedule(delay, () -> reconcile(keeper));
         }
     }
 
-    private void again(Duration delay, Runnable task) {
+    private void schedule(Duration delay, Runnable task) {
         if (timer != null) {
             timer.cancel();
         }
         if (!stopped) {
-            timer = around.scheduler().after(delay, () -> serial.execute(task));
+            timer = context.scheduler().after(delay, () -> serial.execute(task));
         }
     }
 
     /** Logs a decision not to scale only when the reason changes, not on every poll. */
-    private void stay(String says) {
-        String kind = says.replaceAll("[0-9.]+(e\\+?\\d+)?", "#");
-        if (!kind.equals(lastSaid)) {
-            lastSaid = kind;
-            around.log().accept(line(says));
+    private void logUnchanged(String message) {
+        String kind = message.replaceAll("[0-9.]+(e\\+?\\d+)?", "#");
+        if (!kind.equals(lastLogged)) {
+            lastLogged = kind;
+            context.log().accept(line(message));
         }
     }
 
-    private void say(String says) {
-        if (!says.equals(lastSaid)) {
-            lastSaid = says;
-            around.log().accept(line(says));
+    private void logOnce(String message) {
+        if (!message.equals(lastLogged)) {
+            lastLogged = message;
+            context.log().accept(line(message));
         }
     }
 
-    private String line(String says) {
-        return "[" + cluster.name() + "] " + app.key() + ": " + says;
+    private String line(String message) {
+        return "[" + cluster.name() + "] " + app.key() + ": " + message;
     }
 
-    private void broken(RuntimeException e) {
-        around.log().accept(line("a defect of this program: " + e));
+    private void onUnexpectedError(RuntimeException e) {
+        context.log().accept(line("a defect of this program: " + e));
         if (lease != null) {
-            lookAgain(lease, every);
+            scheduleReconcile(lease, interval);
         }
     }
 }

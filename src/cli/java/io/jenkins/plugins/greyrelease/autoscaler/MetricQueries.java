@@ -13,7 +13,7 @@ public interface MetricQueries {
      * Returns an implementation that fails every query with this reason. Real servers must not be called in virtual
      * time.
      */
-    static MetricQueries unanswered(String why) {
-        return (app, source) -> CompletableFuture.completedFuture(new MetricReading.Failed(source.name(), why));
+    static MetricQueries unavailable(String reason) {
+        return (app, source) -> CompletableFuture.completedFuture(new MetricReading.Failed(source.name(), reason));
     }
 }

@@ -17,7 +17,7 @@ public sealed interface MetricReading {
      * @param measured the number of pods included in {@code sum}, or {@link #WHOLE} for an app-wide metric
      * @param silent the number of pods that have no sample or are not ready
      */
-    record Measured(String policy, double target, double sum, int measured, int silent) implements MetricReading {
+    record Measured(String policy, double target, double sum, int measured, int unmeasured) implements MetricReading {
 
         /** The value of {@link #measured} for an app-wide metric, such as a queue length or request rate. */
         public static final int WHOLE = -1;
@@ -33,7 +33,7 @@ public sealed interface MetricReading {
         /**
          * Returns the lower bound of pods needed, {@code sum / target}, which assumes that unmeasured pods are idle.
          */
-        double least() {
+        double minPods() {
             return sum / target;
         }
 
@@ -43,13 +43,13 @@ public sealed interface MetricReading {
          *
          * <p>Example: with 10 desired pods, of which 8 use 700m in total, and a target of 100m, 7 to 9 pods are needed.
          */
-        double most(int current) {
-            return measured == WHOLE ? least() : least() + Math.max(silent, current - measured);
+        double maxPods(int current) {
+            return measured == WHOLE ? minPods() : minPods() + Math.max(unmeasured, current - measured);
         }
     }
 
     /** A reading that could not be obtained. */
-    record Failed(String policy, String why) implements MetricReading {}
+    record Failed(String policy, String reason) implements MetricReading {}
 
     /** Creates a reading of an app-wide metric. */
     static MetricReading whole(String policy, double target, double sum) {

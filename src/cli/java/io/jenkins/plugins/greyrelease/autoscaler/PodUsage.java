@@ -34,7 +34,7 @@ final class PodUsage {
         int others = 0;
         Optional<BigDecimal> request = Optional.empty();
         for (Pod pod : pods) {
-            if (ending(pod)) {
+            if (isTerminatingOrFinished(pod)) {
                 continue;
             }
             request = request.or(() -> request(pod.getSpec(), source.resource()));
@@ -54,10 +54,10 @@ final class PodUsage {
                     source.name(), pods.isEmpty() ? "there are no pods" : "a container has no request for it");
         }
         BigDecimal target = source.ofRequest() ? source.target().multiply(request.get()) : source.target();
-        return MetricReading.ofPods(source.name(), shown(target, source.resource()), ready, others, samples);
+        return MetricReading.ofPods(source.name(), toDisplayUnit(target, source.resource()), ready, others, samples);
     }
 
-    private static boolean ending(Pod pod) {
+    private static boolean isTerminatingOrFinished(Pod pod) {
         String phase = pod.getStatus() == null ? "" : pod.getStatus().getPhase();
         return pod.getMetadata().getDeletionTimestamp() != null || "Failed".equals(phase) || "Succeeded".equals(phase);
     }
@@ -78,11 +78,11 @@ final class PodUsage {
     }
 
     private static double used(UsageSample sample, String resource) {
-        return shown(sample.used().getOrDefault(resource, BigDecimal.ZERO), resource);
+        return toDisplayUnit(sample.used().getOrDefault(resource, BigDecimal.ZERO), resource);
     }
 
     /** Converts CPU to millicores, the unit that users expect. */
-    private static double shown(BigDecimal amount, String resource) {
+    private static double toDisplayUnit(BigDecimal amount, String resource) {
         return ("cpu".equals(resource) ? amount.multiply(MILLI) : amount).doubleValue();
     }
 

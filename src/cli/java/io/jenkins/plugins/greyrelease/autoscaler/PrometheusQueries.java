@@ -38,7 +38,7 @@ public record PrometheusQueries(List<MetricServer> configured, RetryingClient cl
         return CompletableFuture.completedFuture(source.server().toString())
                 .thenCompose(url -> new Prometheus(server(url)).current("run the query", source.query()))
                 .handle((series, failure) ->
-                        failure == null ? sum(source, series) : failed(source, Causes.words(failure)))
+                        failure == null ? sum(source, series) : failed(source, Causes.describe(failure)))
                 .completeOnTimeout(failed(source, "no answer in time"), TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }
 
@@ -72,7 +72,7 @@ public record PrometheusQueries(List<MetricServer> configured, RetryingClient cl
                 : failed(source, "the answer is " + sum);
     }
 
-    private static MetricReading failed(ScalingTarget.Query source, String why) {
-        return new MetricReading.Failed(source.name(), source.server() + ": " + why);
+    private static MetricReading failed(ScalingTarget.Query source, String reason) {
+        return new MetricReading.Failed(source.name(), source.server() + ": " + reason);
     }
 }

@@ -35,7 +35,7 @@ record ScaledAppSnapshot(
      * Raises the replica limits by the pods that a failover has moved to this cluster, because their load may not have
      * arrived yet.
      */
-    ScalingRules withGuests(String cluster, ScalingRules rules) {
+    ScalingRules withFailoverPods(String cluster, ScalingRules rules) {
         Placement placement = MoveLabels.read(cluster, deployment, true);
         return new ScalingRules(
                 GuestMinimum.needed(rules.min(), placement),
@@ -48,19 +48,19 @@ record ScaledAppSnapshot(
 
     /** Returns the reason why scaling is blocked, or empty if it is allowed. */
     Optional<String> obstacle() {
-        HpaContext around = new HpaContext(deployment, pods, hpas, scaledObjects, List.of(), List.of());
-        if (around.release().isPresent()) {
+        HpaContext context = new HpaContext(deployment, pods, hpas, scaledObjects, List.of(), List.of());
+        if (context.release().isPresent()) {
             return Optional.of(
-                    "release " + around.release().get() + " is under way: the autoscaler waits until it has ended");
+                    "release " + context.release().get() + " is under way: the autoscaler waits until it has ended");
         }
-        Autoscalers others = around.autoscalers();
+        Autoscalers others = context.autoscalers();
         if (others instanceof Autoscalers.None) {
             return Optional.empty();
         }
-        String who = others instanceof Autoscalers.Scaler scaler
+        String conflict = others instanceof Autoscalers.Scaler scaler
                 ? scaler.object().getKind() + "/" + scaler.name() + " scales it"
                 : ((Autoscalers.Conflict) others).reason();
-        return Optional.of(who + ": two autoscalers would fight, so nothing is done; delete it, or take the app out of"
-                + " the file");
+        return Optional.of(conflict
+                + ": two autoscalers would fight, so nothing is done; delete it, or take the app out of" + " the file");
     }
 }

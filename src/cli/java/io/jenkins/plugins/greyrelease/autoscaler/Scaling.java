@@ -44,23 +44,23 @@ import java.util.Locale;
  */
 public final class Scaling {
     /** Absorbs floating-point error: 0.1 + 0.2 with a target of 0.3 is one pod, not two. */
-    private static final double ROUNDING = 1e-9;
+    private static final double EPSILON = 1e-9;
 
     private Scaling() {}
 
     /** The recommendation of one policy. */
-    private record Wish(double demand, int replicas, String says) {}
+    private record Wish(double demand, int replicas, String message) {}
 
     /**
      * Decides whether and how far to scale.
      *
      * @param current the current desired replicas; an app that a user scaled to 0 stays at 0
      * @param readings one for each policy
-     * @param past the times of the last changes
-     * @param now the current time, on the same clock as {@code past}
+     * @param history the times of the last changes
+     * @param now the current time, on the same clock as {@code history}
      */
     public static ScalingDecision decide(
-            int current, ScalingRules rules, List<MetricReading> readings, ScalingHistory past, Duration now) {
+            int current, ScalingRules rules, List<MetricReading> readings, ScalingHistory history, Duration now) {
         if (current == 0) {
             return new Stay(0, "0 pods are wanted: scaled to zero by somebody, so nothing is done");
         }
@@ -69,66 +69,66 @@ public final class Scaling {
             return new Scale(
                     current, bound, current + " -> " + bound + " pods: min is " + rules.min() + ", max " + rules.max());
         }
-        List<String> figures = new ArrayList<>();
+        List<String> descriptions = new ArrayList<>();
         Wish best = null;
-        boolean blind = readings.isEmpty();
+        boolean hasMissingMetric = readings.isEmpty();
         for (MetricReading each : readings) {
             if (each instanceof Failed failed) {
-                blind = true;
-                figures.add(failed.policy() + " unknown (" + failed.why() + ")");
+                hasMissingMetric = true;
+                descriptions.add(failed.policy() + " unknown (" + failed.reason() + ")");
             } else {
-                Wish wish = wish((Measured) each, current, rules);
-                figures.add(wish.says());
-                best = best == null || wish.replicas() > best.replicas() ? wish : best;
+                Wish recommendation = recommend((Measured) each, current, rules);
+                descriptions.add(recommendation.message());
+                best = best == null || recommendation.replicas() > best.replicas() ? recommendation : best;
             }
         }
-        String seen = String.join(", ", figures);
+        String summary = String.join(", ", descriptions);
         if (best == null) {
-            return new Stay(current, current + " pods stay: no policy has a figure: " + seen);
+            return new Stay(current, current + " pods stay: no policy has a figure: " + summary);
         }
-        return blind && best.replicas() < current
-                ? new Stay(current, current + " pods stay: never fewer while a figure is missing: " + seen)
-                : step(current, rules, best, new Moment(past, now, seen));
+        return hasMissingMetric && best.replicas() < current
+                ? new Stay(current, current + " pods stay: never fewer while a figure is missing: " + summary)
+                : step(current, rules, best, new Moment(history, now, summary));
     }
 
-    private record Moment(ScalingHistory past, Duration now, String seen) {}
+    private record Moment(ScalingHistory history, Duration now, String summary) {}
 
-    private static Wish wish(Measured reading, int current, ScalingRules rules) {
-        double demand = Math.max(reading.least(), Math.min(current, reading.most(current)));
-        boolean near = Math.abs(demand / current - 1) <= rules.tolerance() + ROUNDING;
-        int replicas = near ? current : (int) Math.min(Integer.MAX_VALUE, Math.ceil(demand - ROUNDING));
-        return new Wish(demand, replicas, said(reading, replicas, near && replicas != demand));
+    private static Wish recommend(Measured reading, int current, ScalingRules rules) {
+        double demand = Math.max(reading.minPods(), Math.min(current, reading.maxPods(current)));
+        boolean withinTolerance = Math.abs(demand / current - 1) <= rules.tolerance() + EPSILON;
+        int replicas = withinTolerance ? current : (int) Math.min(Integer.MAX_VALUE, Math.ceil(demand - EPSILON));
+        return new Wish(demand, replicas, describe(reading, replicas, withinTolerance && replicas != demand));
     }
 
-    private static String said(Measured reading, int replicas, boolean tolerated) {
-        String silent = reading.silent() > 0 ? " (" + reading.silent() + " pods say nothing)" : "";
-        return reading.policy() + " " + figure(reading.sum()) + " of " + figure(reading.target()) + " a pod" + silent
-                + " = " + replicas + (tolerated ? " within tolerance" : "");
+    private static String describe(Measured reading, int replicas, boolean tolerated) {
+        String unmeasured = reading.unmeasured() > 0 ? " (" + reading.unmeasured() + " pods say nothing)" : "";
+        return reading.policy() + " " + formatNumber(reading.sum()) + " of " + formatNumber(reading.target()) + " a pod"
+                + unmeasured + " = " + replicas + (tolerated ? " within tolerance" : "");
     }
 
     private static ScalingDecision step(int current, ScalingRules rules, Wish best, Moment moment) {
         int to = rules.clamp(best.replicas());
         String bound = to == best.replicas() ? "" : to == rules.max() ? " (max)" : " (min)";
         if (to == current) {
-            return new Stay(current, current + " pods stay" + bound + ": " + moment.seen());
+            return new Stay(current, current + " pods stay" + bound + ": " + moment.summary());
         }
         boolean panic = rules.panic() > 0 && best.demand() > rules.panic() * current;
         Duration wait = to < current
-                ? moment.past().untilDown(rules, moment.now())
-                : panic ? Duration.ZERO : moment.past().untilUp(rules, moment.now());
+                ? moment.history().untilDown(rules, moment.now())
+                : panic ? Duration.ZERO : moment.history().untilUp(rules, moment.now());
         if (!wait.isZero()) {
             return new Stay(
                     current,
                     current + " pods stay, " + to + bound + " in " + wait.toSeconds() + " s (cool-down): "
-                            + moment.seen());
+                            + moment.summary());
         }
         return new Scale(
                 current,
                 to,
-                current + " -> " + to + " pods" + bound + (panic ? " at once" : "") + ": " + moment.seen());
+                current + " -> " + to + " pods" + bound + (panic ? " at once" : "") + ": " + moment.summary());
     }
 
-    private static String figure(double value) {
+    private static String formatNumber(double value) {
         return value == Math.rint(value) && Math.abs(value) < 1e15
                 ? Long.toString((long) value)
                 : String.format(Locale.ROOT, "%.4g", value);

@@ -20,7 +20,7 @@ public sealed interface ScalingDecision {
      */
     record Scale(int from, int replicas, String says) implements ScalingDecision {
 
-        public boolean up() {
+        public boolean isScaleUp() {
             return replicas > from;
         }
     }

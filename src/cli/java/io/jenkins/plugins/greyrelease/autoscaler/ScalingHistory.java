@@ -21,11 +21,13 @@ public record ScalingHistory(Optional<Duration> up, Optional<Duration> down) {
     }
 
     /** Returns the history after applying this decision at {@code now}. */
-    public ScalingHistory and(ScalingDecision move, Duration now) {
-        if (!(move instanceof ScalingDecision.Scale scale)) {
+    public ScalingHistory after(ScalingDecision decision, Duration now) {
+        if (!(decision instanceof ScalingDecision.Scale scale)) {
             return this;
         }
-        return scale.up() ? new ScalingHistory(Optional.of(now), down) : new ScalingHistory(up, Optional.of(now));
+        return scale.isScaleUp()
+                ? new ScalingHistory(Optional.of(now), down)
+                : new ScalingHistory(up, Optional.of(now));
     }
 
     /** Returns the remaining scale-up cooldown, or zero. */

@@ -67,9 +67,9 @@ final class AutoscaleCommand extends FleetCommand {
             if (dryRun) {
                 List<ScalingPreview> previews = service.preview().join();
                 previews.forEach(each -> out().println(each.line()));
-                return code(previews);
+                return exitCode(previews);
             }
-            untilStopped(service);
+            runUntilStopped(service);
             return ExitCodes.OK;
         }
     }
@@ -82,7 +82,7 @@ final class AutoscaleCommand extends FleetCommand {
     }
 
     /** An app need not run in every cluster, but an app that runs in none is an error in the file. */
-    private static int code(List<ScalingPreview> previews) {
+    private static int exitCode(List<ScalingPreview> previews) {
         List<Throwable> failures = previews.stream()
                 .filter(each -> !each.isMissing())
                 .flatMap(each -> each.failure().stream())
@@ -96,7 +96,7 @@ final class AutoscaleCommand extends FleetCommand {
     }
 
     /** Releases the Leases on a termination signal, so that another process need not wait for them to expire. */
-    private static void untilStopped(AutoscaleService service) {
+    private static void runUntilStopped(AutoscaleService service) {
         try (CtrlC stop = new CtrlC()) {
             service.start();
             stop.await();

@@ -18,7 +18,8 @@ import picocli.CommandLine.ParameterException;
  * @param asks whether the fleet requires a confirmation that no option has given
  * @param wonders whether to prompt the user about a likely mistake
  */
-record BeginQuestion(boolean asks, boolean wonders, BatchCheck terminal, Consumer<String> log) {
+record BeginQuestion(
+        boolean needsConfirmation, boolean confirmsLikelyMistakes, BatchCheck terminal, Consumer<String> log) {
 
     /**
      * Whether to show the fleet's confirmation prompt. It is a usage error if the prompt is needed and there is no
@@ -28,7 +29,7 @@ record BeginQuestion(boolean asks, boolean wonders, BatchCheck terminal, Consume
      * @param answered whether an option has already confirmed
      */
     static boolean asks(CommandSpec spec, boolean confirms, boolean answered) {
-        if (confirms && !answered && !Consoles.attended()) {
+        if (confirms && !answered && !Consoles.isInteractive()) {
             throw new ParameterException(
                     spec.commandLine(),
                     "the fleet.yaml says 'confirm: true', and there is no terminal to ask at; add --begin");
@@ -38,29 +39,35 @@ record BeginQuestion(boolean asks, boolean wonders, BatchCheck terminal, Consume
 
     /** Whether a Jenkinsfile may start. */
     boolean confirmed(String file, List<String> clusters) throws InterruptedException {
-        return !asks || terminal.confirmed("Run " + file + " for real in " + String.join(", ", clusters) + "?", log);
+        return !needsConfirmation
+                || terminal.confirmed("Run " + file + " for real in " + String.join(", ", clusters) + "?", log);
     }
 
     /** Whether a release may start. */
-    boolean confirmed(LiveSession session, ReleaseSpec wanted) throws InterruptedException {
-        boolean odd = wonders && !(wanted.change() instanceof ReleaseSpec.Change.Earlier);
-        if (!asks && !odd) {
+    boolean confirmed(LiveSession session, ReleaseSpec releaseSpec) throws InterruptedException {
+        boolean checksRepository =
+                confirmsLikelyMistakes && !(releaseSpec.change() instanceof ReleaseSpec.Change.Earlier);
+        if (!needsConfirmation && !checksRepository) {
             return true;
         }
-        ReleaseForecast forecast = LiveSession.await(session.forecast(wanted));
-        if (odd
+        ReleaseForecast forecast = LiveSession.await(session.forecast(releaseSpec));
+        if (checksRepository
                 && !forecast.fromElsewhere().isEmpty()
                 && !terminal.confirmed(
                         String.join("\n", forecast.fromElsewhere()) + "\nRelease it all the same?", log)) {
             return false;
         }
         // A release that would be rejected reports the reason itself.
-        return !asks || forecast.plan().isEmpty() || terminal.confirmed(question(forecast, wanted), log);
+        return !needsConfirmation
+                || forecast.plan().isEmpty()
+                || terminal.confirmed(question(forecast, releaseSpec), log);
     }
 
-    private static String question(ReleaseForecast forecast, ReleaseSpec wanted) {
-        String what = forecast.underWay().isEmpty() ? "Release " : "Go on with release " + forecast.underWay() + " of ";
-        return String.join("\n", forecast.remarks()) + "\n" + what + wanted.namespace() + "/" + wanted.app() + " in "
-                + String.join(", ", wanted.clusters()) + "?";
+    private static String question(ReleaseForecast forecast, ReleaseSpec releaseSpec) {
+        String what = forecast.resumedRelease().isEmpty()
+                ? "Release "
+                : "Go on with release " + forecast.resumedRelease() + " of ";
+        return String.join("\n", forecast.remarks()) + "\n" + what + releaseSpec.namespace() + "/" + releaseSpec.app()
+                + " in " + String.join(", ", releaseSpec.clusters()) + "?";
     }
 }

@@ -44,23 +44,23 @@ final class CommandFailures {
     }
 
     /** Reports a failure of this command. Invalid arguments are reported under their option names. */
-    static int told(Throwable failure, CommandLine command, PrintWriter err, boolean debug) {
+    static int report(Throwable failure, CommandLine command, PrintWriter err, boolean debug) {
         Throwable cause = unwrapped(failure);
-        Optional<String> words = cause instanceof BadArgumentsException wrong
-                ? Optional.of(OptionProblems.words(wrong, command.getCommandSpec()))
-                : words(cause);
-        return told(cause, words, err, debug);
+        Optional<String> message = cause instanceof BadArgumentsException wrong
+                ? Optional.of(OptionProblems.describe(wrong, command.getCommandSpec()))
+                : describe(cause);
+        return report(cause, message, err, debug);
     }
 
     /** Reports a failure and returns the exit code. */
-    static int told(Throwable failure, PrintWriter err, boolean debug) {
+    static int report(Throwable failure, PrintWriter err, boolean debug) {
         Throwable cause = unwrapped(failure);
-        return told(cause, words(cause), err, debug);
+        return report(cause, describe(cause), err, debug);
     }
 
-    private static int told(Throwable cause, Optional<String> words, PrintWriter err, boolean debug) {
+    private static int report(Throwable cause, Optional<String> message, PrintWriter err, boolean debug) {
         err.println("grey: "
-                + words.orElseGet(() -> "something went wrong that should not: " + cause
+                + message.orElseGet(() -> "something went wrong that should not: " + cause
                         + (debug ? "" : "\nPlease report it with the output of the same command with --debug.")));
         if (debug) {
             cause.printStackTrace(err);
@@ -69,10 +69,10 @@ final class CommandFailures {
         if (cause instanceof KubeException || cause instanceof RefusedException) {
             return ExitCodes.of(StepOutcome.Status.of(cause));
         }
-        return words.isPresent() ? ExitCodes.BAD_INPUT : ExitCodes.BUG;
+        return message.isPresent() ? ExitCodes.BAD_INPUT : ExitCodes.BUG;
     }
 
-    private static Optional<String> words(Throwable cause) {
+    private static Optional<String> describe(Throwable cause) {
         if (cause instanceof FileSystemException file) {
             return Optional.of(TextFiles.describe(file));
         }

@@ -95,7 +95,7 @@ final class CompletionCommand extends BaseCommand {
         return COMMAND_IN_FISH
                 + ListCompletion.IN_FISH
                 + commands(grey)
-                        .map(each -> start + each.getKey() + " -d " + quoted(first(each.getValue()))
+                        .map(each -> start + each.getKey() + " -d " + quoted(summary(each.getValue()))
                                 + options(name, each.getKey(), each.getValue())
                                 + arguments(name, each.getKey(), each.getValue()))
                         .collect(Collectors.joining("\n"));
@@ -108,11 +108,11 @@ final class CompletionCommand extends BaseCommand {
         CommandLine parent = line.getCommand() instanceof CommandLine.HelpCommand ? line.getParent() : line;
         Stream<String> commands = commands(parent).map(Map.Entry::getKey);
         Stream<String> choices =
-                line.getCommandSpec().positionalParameters().stream().flatMap(each -> words(each).stream());
-        String words = Stream.concat(commands, choices).collect(Collectors.joining(" "));
-        return words.isEmpty()
+                line.getCommandSpec().positionalParameters().stream().flatMap(each -> candidates(each).stream());
+        String candidates = Stream.concat(commands, choices).collect(Collectors.joining(" "));
+        return candidates.isEmpty()
                 ? ""
-                : "\ncomplete -c " + grey + " -f -n '__grey_command " + command + "' -a " + quoted(words);
+                : "\ncomplete -c " + grey + " -f -n '__grey_command " + command + "' -a " + quoted(candidates);
     }
 
     /** Returns the visible subcommands by name. */
@@ -122,12 +122,12 @@ final class CompletionCommand extends BaseCommand {
     }
 
     /** Returns the known completion candidates of an argument. */
-    static List<String> words(ArgSpec argument) {
-        List<String> words = new ArrayList<>();
+    static List<String> candidates(ArgSpec argument) {
+        List<String> candidates = new ArrayList<>();
         if (argument.completionCandidates() != null) {
-            argument.completionCandidates().forEach(words::add);
+            argument.completionCandidates().forEach(candidates::add);
         }
-        return words;
+        return candidates;
     }
 
     private static String options(String grey, String command, CommandLine line) {
@@ -135,7 +135,7 @@ final class CompletionCommand extends BaseCommand {
                 .filter(option -> !option.hidden() && option.longestName().startsWith("--"))
                 .map(option -> "\ncomplete -c " + grey + " -n '__grey_command " + command + "' -l "
                         + option.longestName().substring(2) + value(option) + " -d "
-                        + quoted(first(option)))
+                        + quoted(summary(option)))
                 .collect(Collectors.joining());
     }
 
@@ -144,19 +144,19 @@ final class CompletionCommand extends BaseCommand {
         if (option.arity().max() == 0) {
             return "";
         }
-        List<String> words = words(option);
-        if (words.isEmpty()) {
+        List<String> candidates = candidates(option);
+        if (candidates.isEmpty()) {
             return " -r";
         }
-        String all = String.join(" ", words);
-        return " -x -a " + quoted(ListCompletion.takes(option) ? "(__grey_list " + all + ")" : all);
+        String all = String.join(" ", candidates);
+        return " -x -a " + quoted(ListCompletion.isListOption(option) ? "(__grey_list " + all + ")" : all);
     }
 
-    private static String first(CommandLine command) {
+    private static String summary(CommandLine command) {
         return sentence(command.getCommandSpec().usageMessage().description());
     }
 
-    private static String first(OptionSpec option) {
+    private static String summary(OptionSpec option) {
         return sentence(option.description());
     }
 

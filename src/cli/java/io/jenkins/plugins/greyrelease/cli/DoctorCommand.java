@@ -65,7 +65,7 @@ final class DoctorCommand extends FleetCommand {
         checkSteps();
         FleetSpec fleet = clusters.spec();
         int code = ExitCodes.OK;
-        try (LiveScheduler live = new LiveScheduler(2, failure -> CommandFailures.told(failure, err(), true));
+        try (LiveScheduler live = new LiveScheduler(2, failure -> CommandFailures.report(failure, err(), true));
                 KubernetesFleet client = clusters.open(fleet, live)) {
             Map<String, CompletableFuture<ClusterCheck>> all = new LinkedHashMap<>();
             Map<String, CompletableFuture<List<String>>> modes = new LinkedHashMap<>();
@@ -77,13 +77,13 @@ final class DoctorCommand extends FleetCommand {
                         client.fleet().member(each.name()).orElseThrow().cluster();
                 modes.put(
                         each.name(),
-                        checkup.thenCompose(good -> ModesAdvice.of(cluster, each, where))
+                        checkup.thenCompose(ok -> ModesAdvice.of(cluster, each, where))
                                 .thenCombine(emptyNamespaces(cluster), (first, second) -> Stream.concat(
                                                 first.stream(), second.stream())
                                         .toList()));
             }
             for (Map.Entry<String, CompletableFuture<ClusterCheck>> each : all.entrySet()) {
-                code = Math.max(code, told(each.getKey(), each.getValue()));
+                code = Math.max(code, report(each.getKey(), each.getValue()));
                 if (!each.getValue().isCompletedExceptionally()) {
                     modes.get(each.getKey()).join().forEach(remark -> out().println("        note: " + remark));
                 }
@@ -120,7 +120,7 @@ final class DoctorCommand extends FleetCommand {
     }
 
     /** Prints the findings for a cluster and returns its exit code. */
-    private int told(String cluster, CompletableFuture<ClusterCheck> found) {
+    private int report(String cluster, CompletableFuture<ClusterCheck> found) {
         ClusterCheck checkup;
         try {
             checkup = found.join();
@@ -132,9 +132,9 @@ final class DoctorCommand extends FleetCommand {
             out().println("not ok  " + cause.cluster() + ": " + cause.words());
             return cause.status() == 0 || cause.unreachable() ? ExitCodes.OPEN : ExitCodes.FAILED;
         }
-        boolean good =
+        boolean ok =
                 checkup.problems().isEmpty() && checkup.lacks().stream().noneMatch(lacks -> isWanted(lacks.role()));
-        out().println((good ? "ok      " : "not ok  ") + cluster + ": Kubernetes "
+        out().println((ok ? "ok      " : "not ok  ") + cluster + ": Kubernetes "
                 + checkup.server().version()
                 + checkup.user().map(user -> ", as " + user).orElse("")
                 + (checkup.namespaces().isEmpty()
@@ -142,17 +142,17 @@ final class DoctorCommand extends FleetCommand {
                         : ", namespaces " + String.join(", ", checkup.namespaces())));
         checkup.problems().forEach(problem -> out().println("        " + problem));
         checkup.remarks().forEach(remark -> out().println("        note: " + remark));
-        checkup.lacks().forEach(lacks -> lacking(checkup, lacks));
-        return good ? ExitCodes.OK : ExitCodes.FAILED;
+        checkup.lacks().forEach(lacks -> printMissingPermissions(checkup, lacks));
+        return ok ? ExitCodes.OK : ExitCodes.FAILED;
     }
 
-    private void lacking(ClusterCheck checkup, ClusterCheck.RoleLacks lacks) {
+    private void printMissingPermissions(ClusterCheck checkup, ClusterCheck.RoleLacks lacks) {
         String what = String.join(", ", lacks.role().steps());
         if (!isWanted(lacks.role())) {
             out().println("        note: not possible here: " + what + "; if it should be, " + lacks.remedy());
             return;
         }
-        lacks.lacks().stream().map(Right.Lack::words).forEach(words -> out().println("        " + words));
+        lacks.lacks().stream().map(Right.Lack::describe).forEach(message -> out().println("        " + message));
         out().println("        for " + what + ": " + lacks.remedy()
                 + checkup.user().map(user -> " to " + user).orElse(""));
     }

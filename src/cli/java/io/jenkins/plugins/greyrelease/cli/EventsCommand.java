@@ -71,19 +71,24 @@ final class EventsCommand extends FleetCommand {
             throw usageError("--login is only for an address: --to");
         }
         Consumer<String> log = line -> err().println("grey: " + line);
-        ServiceLogin who = who();
+        ServiceLogin credentials = credentials();
         try (LiveSession session = LiveSession.open(clusters, err())) {
             // Two processes of one user on one host must not have the same identity.
             String holder = "grey-events/" + session.by() + " " + session.ids().next(HOLDER_ID_LENGTH);
-            EventsService.Place place = new EventsService.Place(
+            EventsService.Place context = new EventsService.Place(
                     namespace, destination, holder, session.scheduler(), session.ids(), session.proof());
             destination.ifPresent(each -> log.accept("the Lease and the position of this destination are named "
                     + each.objectName() + ", in namespace " + namespace));
             EventsService service = url.isEmpty()
-                    ? EventsService.lines(session.fleet(), place, out(), log)
+                    ? EventsService.lines(session.fleet(), context, out(), log)
                     : EventsService.webhook(
-                            session.fleet(), place, url.get(), who, clusters.client(session.scheduler()), log);
-            return untilStopped(service, log);
+                            session.fleet(),
+                            context,
+                            url.get(),
+                            credentials,
+                            clusters.client(session.scheduler()),
+                            log);
+            return runUntilStopped(service, log);
         }
     }
 
@@ -110,7 +115,7 @@ final class EventsCommand extends FleetCommand {
             return Optional.of(new EventDestination(name));
         }
         return url.map(EventDestination::of)
-                .or(() -> Consoles.attended() ? Optional.empty() : Optional.of(EventDestination.STDOUT));
+                .or(() -> Consoles.isInteractive() ? Optional.empty() : Optional.of(EventDestination.STDOUT));
     }
 
     private void requireLabel(String option, String value) {
@@ -119,7 +124,7 @@ final class EventsCommand extends FleetCommand {
         }
     }
 
-    private ServiceLogin who() {
+    private ServiceLogin credentials() {
         if (login == null) {
             return new ServiceLogin.Anonymous();
         }
@@ -130,14 +135,14 @@ final class EventsCommand extends FleetCommand {
         }
     }
 
-    private static int untilStopped(EventsService service, Consumer<String> log) {
+    private static int runUntilStopped(EventsService service, Consumer<String> log) {
         int code = ExitCodes.OK;
         try {
             LiveSession.await(service.start());
         } catch (InterruptedException e) {
             log.accept("stops");
         } catch (CompletionException e) {
-            log.accept(Causes.words(e));
+            log.accept(Causes.describe(e));
             code = ExitCodes.FAILED;
         }
         service.stop()

@@ -79,7 +79,7 @@ final class FailoverCommand extends FleetCommand {
 
     /** Prompts for confirmation if the fleet requires it. */
     private boolean confirmed(LiveSession session, ClusterFailoverArgs args) throws InterruptedException {
-        if (!BeginQuestion.asks(spec, clusters.confirms(), options.begin())) {
+        if (!BeginQuestion.asks(spec, clusters.requiresConfirmation(), options.skipsConfirmation())) {
             return true;
         }
         String question = (args.terms().back() ? "Return" : "Move") + " the apps of " + String.join(", ", args.from())
@@ -137,16 +137,16 @@ final class FailoverCommand extends FleetCommand {
         }
 
         @Override
-        public CompletableFuture<String> areOff(List<String> silent, String question) {
-            List<String> unsure = silent.stream()
+        public CompletableFuture<String> areOff(List<String> unreachable, String question) {
+            List<String> unconfirmed = unreachable.stream()
                     .filter(each -> !options.off().contains(each))
                     .toList();
             return CompletableFuture.completedFuture(
-                    unsure.isEmpty()
+                    unconfirmed.isEmpty()
                             ? ""
                             : "pods there may still run, and write to the same data. If it is certain that "
-                                    + String.join(", ", unsure) + (unsure.size() == 1 ? " is" : " are")
-                                    + " off, add --off " + String.join(",", unsure));
+                                    + String.join(", ", unconfirmed) + (unconfirmed.size() == 1 ? " is" : " are")
+                                    + " off, add --off " + String.join(",", unconfirmed));
         }
     }
 }

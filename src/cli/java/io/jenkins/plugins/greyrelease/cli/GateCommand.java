@@ -69,7 +69,7 @@ final class GateCommand extends FleetCommand {
     @Override
     public Integer call() throws IOException, InterruptedException {
         MetricGateArgs args = gate.args();
-        Instant from = gate.begin();
+        Instant from = gate.startTime();
         String stable = hash("--old", old);
         String canary = hash("--new", fresh);
         if (stable.equals(canary)) {
@@ -80,21 +80,22 @@ final class GateCommand extends FleetCommand {
         FleetOptions.checkExtensions(fleet);
         try (Connections connections = clusters.connect(fleet, 2, failure -> failure.printStackTrace(err()))) {
             Scheduler scheduler = connections.scheduler();
-            Duration takes = Measurement.WARM_UP.plus(args.terms().measure());
-            if (from.plus(takes).isAfter(scheduler.now())) {
-                throw usageError("--replay: the gate takes " + Durations.shown(takes)
+            Duration gateDuration = Measurement.WARM_UP.plus(args.terms().measure());
+            if (from.plus(gateDuration).isAfter(scheduler.now())) {
+                throw usageError("--replay: the gate takes " + Durations.shown(gateDuration)
                         + "; it would not be over yet after " + from);
             }
-            List<VersionMetrics> places = places(fleet, servers(connections.services(), args), args.requests(), pods);
+            List<VersionMetrics> clusterMetrics =
+                    clusterMetrics(fleet, servers(connections.services(), args), args.requests(), pods);
             GateReplay result = LiveSession.await(
-                    GateReplay.of(args, places, from, scheduler, line -> err().println("grey: " + line)));
-            out().println(result.verdict() + " after " + Durations.shown(result.after()) + ": " + result.words());
-            out().println("leads to: " + result.leads());
-            return result.leads().equals("continue") ? ExitCodes.OK : ExitCodes.FAILED;
+                    GateReplay.of(args, clusterMetrics, from, scheduler, line -> err().println("grey: " + line)));
+            out().println(result.verdict() + " after " + Durations.shown(result.after()) + ": " + result.description());
+            out().println("leads to: " + result.action());
+            return result.action().equals("continue") ? ExitCodes.OK : ExitCodes.FAILED;
         }
     }
 
-    private List<VersionMetrics> places(
+    private List<VersionMetrics> clusterMetrics(
             FleetSpec fleet, MetricServers servers, CountedRequests requests, VersionPodNames pods) {
         List<ClusterSpec> chosen = clusters.chosen(fleet).clusters();
         // Pod names are unique, so the chosen clusters need no distinguishing label. Service names are not unique.
@@ -120,7 +121,7 @@ final class GateCommand extends FleetCommand {
 
     private MetricServers servers(ExternalServices services, MetricGateArgs args) {
         try {
-            return MetricServers.chosen(services.metrics(), args.source(), args.requests());
+            return MetricServers.select(services.metrics(), args.source(), args.requests());
         } catch (IllegalStateException e) {
             throw usageError(e.getMessage());
         }

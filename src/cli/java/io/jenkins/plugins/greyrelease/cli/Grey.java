@@ -83,9 +83,9 @@ public final class Grey implements Runnable {
     public static void main(String[] args) {
         PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
         PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
-        TerminalLog.begin(err, args);
+        TerminalLog.install(err, args);
         ProxyUser.allow(System.getenv());
-        int code = lostCharacters(err, args) ? ExitCodes.BAD_INPUT : run(out, err, args);
+        int code = hasUndecodableArguments(err, args) ? ExitCodes.BAD_INPUT : run(out, err, args);
         out.flush();
         err.flush();
         System.exit(code);
@@ -95,7 +95,7 @@ public final class Grey implements Runnable {
      * Detects arguments that Java could not decode. The {@code grey} script sets a suitable locale, but other launchers
      * may not.
      */
-    private static boolean lostCharacters(PrintWriter err, String... args) {
+    private static boolean hasUndecodableArguments(PrintWriter err, String... args) {
         boolean lost = Arrays.stream(args).anyMatch(each -> each.indexOf('\uFFFD') >= 0);
         if (lost) {
             err.println("grey: Java cannot read the arguments in this locale: " + String.join(" ", args)
@@ -135,24 +135,24 @@ public final class Grey implements Runnable {
                         : CommandLine.defaultFactory().create(type);
             }
         });
-        PrintWriter said = new PlainOutput(err);
+        PrintWriter plainErr = new PlainOutput(err);
         String[] routed = LivePlanCommand.routed(args);
-        concerned(routed).forEach(command::addSubcommand);
+        commandsToRegister(routed).forEach(command::addSubcommand);
         command.setOut(out)
                 .setErr(err)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setParameterExceptionHandler(CommandFailures::usage)
                 .setExecutionStrategy(parsed -> {
-                    Integer helped = CommandLine.executeHelpRequest(parsed);
-                    if (helped != null) {
+                    Integer helpExitCode = CommandLine.executeHelpRequest(parsed);
+                    if (helpExitCode != null) {
                         // Help bypasses PlainOutput to keep its colours.
-                        return helped;
+                        return helpExitCode;
                     }
-                    command.setOut(new PlainOutput(out)).setErr(said);
+                    command.setOut(new PlainOutput(out)).setErr(plainErr);
                     return new CommandLine.RunLast().execute(parsed);
                 })
                 .setExecutionExceptionHandler(
-                        (failure, where, parsed) -> CommandFailures.told(failure, where, said, grey.debug));
+                        (failure, where, parsed) -> CommandFailures.report(failure, where, plainErr, grey.debug));
         command.getCommandSpec().usageMessage().exitCodeList(codes());
         if (HELP.stream().anyMatch(List.of(routed)::contains)) {
             command.setUsageHelpWidth(Consoles.helpWidth());
@@ -161,7 +161,7 @@ public final class Grey implements Runnable {
             return command.execute(routed);
         } catch (Error e) {
             // picocli does not handle an Error, which a faulty Jenkinsfile can cause.
-            return CommandFailures.told(e, said, grey.debug);
+            return CommandFailures.report(e, plainErr, grey.debug);
         }
     }
 
@@ -169,7 +169,7 @@ public final class Grey implements Runnable {
      * Returns only the command named by the first argument. picocli inspects every option of every registered command,
      * which takes longer than many commands run. Help, completion and mistyped names need all commands.
      */
-    private static List<Class<?>> concerned(String... args) {
+    private static List<Class<?>> commandsToRegister(String... args) {
         String first = Arrays.stream(args)
                 .filter(each -> !each.equals("--debug"))
                 .findFirst()

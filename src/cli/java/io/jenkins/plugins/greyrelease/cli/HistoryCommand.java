@@ -47,11 +47,11 @@ import picocli.CommandLine.ParameterException;
             "  grey history shop/cart          one app"
         })
 final class HistoryCommand extends FleetCommand {
-    private static final ZoneId HERE = ZoneId.systemDefault();
-    private static final DateTimeFormatter WHEN =
-            DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm").withZone(HERE);
-    private static final DateTimeFormatter CLOCK =
-            DateTimeFormatter.ofPattern("HH:mm").withZone(HERE);
+    private static final ZoneId LOCAL_ZONE = ZoneId.systemDefault();
+    private static final DateTimeFormatter DATE_TIME =
+            DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm").withZone(LOCAL_ZONE);
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("HH:mm").withZone(LOCAL_ZONE);
 
     @Mixin
     private OneApp app;
@@ -85,8 +85,8 @@ final class HistoryCommand extends FleetCommand {
                 if (lines.isEmpty()) {
                     out().println((history.errors().isEmpty() ? "the clusters" : "the reachable clusters")
                             + " keep no release"
-                            + only.map(key -> " of " + key.words()).orElse("")
-                            + (since == null ? "" : " since " + WHEN.format(from)));
+                            + only.map(key -> " of " + key.describe()).orElse("")
+                            + (since == null ? "" : " since " + DATE_TIME.format(from)));
                 }
             }
             return reportMissing(history.errors());
@@ -100,11 +100,11 @@ final class HistoryCommand extends FleetCommand {
             return Instant.MIN;
         }
         if (since.equals("today")) {
-            return now.atZone(HERE).toLocalDate().atStartOfDay(HERE).toInstant();
+            return now.atZone(LOCAL_ZONE).toLocalDate().atStartOfDay(LOCAL_ZONE).toInstant();
         }
         try {
             return since.matches("\\d{4}-.*")
-                    ? LocalDate.parse(since).atStartOfDay(HERE).toInstant()
+                    ? LocalDate.parse(since).atStartOfDay(LOCAL_ZONE).toInstant()
                     : now.minus(Durations.parse(since));
         } catch (DateTimeParseException | IllegalArgumentException e) {
             throw new ParameterException(
@@ -119,45 +119,46 @@ final class HistoryCommand extends FleetCommand {
         record Entry(Instant at, List<String> lines) {}
         return Stream.concat(
                         history.releases().stream().map(each -> new Entry(each.begun(), lines(each))),
-                        history.deeds().stream()
+                        history.actions().stream()
                                 .map(each -> new Entry(each.deed().at(), lines(each))))
                 .sorted(Comparator.comparing(Entry::at))
                 .flatMap(entry -> entry.lines().stream())
                 .toList();
     }
 
-    private static List<String> lines(AppDeed deed) {
+    private static List<String> lines(AppDeed action) {
         return List.of(
-                WHEN.format(deed.deed().at()) + "  " + deed.key().words() + "  "
-                        + deed.deed().text() + " in " + deed.cluster(),
-                "  by " + deed.deed().by());
+                DATE_TIME.format(action.deed().at()) + "  " + action.key().describe() + "  "
+                        + action.deed().text() + " in " + action.cluster(),
+                "  by " + action.deed().by());
     }
 
     private static List<String> lines(PastRelease release) {
         List<String> lines = new ArrayList<>();
-        String what = release.what()
+        String what = release.beginning()
                 .map(each -> ImageNames.change(each.from(), each.to(), each.config()))
                 .orElse("(its first lines are no longer in the record)");
-        lines.add(WHEN.format(release.begun()) + "  " + release.key().words() + "  " + what + "  " + end(release));
+        lines.add(DATE_TIME.format(release.begun()) + "  " + release.key().describe() + "  " + what + "  "
+                + end(release));
         lines.add("  " + (release.by().isEmpty() ? "" : "by " + release.by() + ", ") + "release " + release.release()
-                + release.what().map(HistoryCommand::plan).orElse(""));
-        deeds(release.deeds(), lines);
+                + release.beginning().map(HistoryCommand::plan).orElse(""));
+        appendActions(release.actions(), lines);
         return lines;
     }
 
     /** Collapses consecutive identical actions, such as votes on successive batches, into one line. */
-    private static void deeds(List<Deed> deeds, List<String> lines) {
-        for (int at = 0, next; at < deeds.size(); at = next) {
-            Deed first = deeds.get(at);
+    private static void appendActions(List<Deed> actions, List<String> lines) {
+        for (int at = 0, next; at < actions.size(); at = next) {
+            Deed first = actions.get(at);
             next = at + 1;
-            while (next < deeds.size() && deeds.get(next).text().equals(first.text())) {
+            while (next < actions.size() && actions.get(next).text().equals(first.text())) {
                 next++;
             }
             String more = next == at + 1
                     ? ""
                     : " (" + (next - at) + " times, until "
-                            + CLOCK.format(deeds.get(next - 1).at()) + ")";
-            lines.add("  " + CLOCK.format(first.at()) + " " + first.text() + more);
+                            + TIME.format(actions.get(next - 1).at()) + ")";
+            lines.add("  " + TIME.format(first.at()) + " " + first.text() + more);
         }
     }
 
@@ -175,9 +176,9 @@ final class HistoryCommand extends FleetCommand {
             return "has not ended; begun" + where + ", done in " + done;
         }
         PastRelease.End end = release.end().get();
-        boolean back = end.outcome().equals("released")
-                && release.what().filter(each -> each.back()).isPresent();
-        return (back ? "a rollback, done" : end.outcome().replace('-', ' ')) + where + " after "
+        boolean isRollback = end.outcome().equals("released")
+                && release.beginning().filter(each -> each.back()).isPresent();
+        return (isRollback ? "a rollback, done" : end.outcome().replace('-', ' ')) + where + " after "
                 + Durations.rough(Duration.between(release.begun(), end.at()))
                 + (end.reason().isEmpty() ? "" : ": " + end.reason());
     }

@@ -36,7 +36,7 @@ import picocli.CommandLine.Option;
                     + " does not stand on the released version of its base."
         })
 final class ImagesCommand extends FleetCommand {
-    private static final List<String> HEAD =
+    private static final List<String> HEADER =
             List.of("base", "stands on", "released", "app", "container", "image", "clusters");
 
     @Option(
@@ -69,12 +69,12 @@ final class ImagesCommand extends FleetCommand {
             Registries known = session.registries();
             check(known);
             BaseReport all = LiveSession.await(BaseSurvey.of(session.fleet(), known, session.scheduler()));
-            BaseReport report = all.only(each -> wanted(each, known));
+            BaseReport report = all.only(each -> matchesFilters(each, known));
             // The summary counts all apps, including those that --old hides.
             BaseReport shown = old ? report.only(ImagesCommand::isOld) : report;
             out().print(json ? json(shown) : text(shown.lines(), report.summary()));
             out().flush();
-            return code(report);
+            return exitCode(report);
         } catch (InterruptedException e) {
             return ExitCodes.ABORTED;
         }
@@ -97,7 +97,7 @@ final class ImagesCommand extends FleetCommand {
         }
     }
 
-    private boolean wanted(BaseFinding finding, Registries known) {
+    private boolean matchesFilters(BaseFinding finding, Registries known) {
         return (types.isEmpty() || types.contains(finding.stand().base()))
                 && (registries.isEmpty() || registries.contains(registry(finding.use(), known)));
     }
@@ -118,7 +118,7 @@ final class ImagesCommand extends FleetCommand {
         }
     }
 
-    private int code(BaseReport report) {
+    private int exitCode(BaseReport report) {
         if (check && report.count(BaseStatus.State.NOT_RELEASED) > 0) {
             return ExitCodes.FAILED;
         }
@@ -126,7 +126,7 @@ final class ImagesCommand extends FleetCommand {
     }
 
     private static String text(List<BaseReport.Line> lines, List<String> summary) {
-        List<List<String>> rows = new ArrayList<>(List.of(HEAD));
+        List<List<String>> rows = new ArrayList<>(List.of(HEADER));
         lines.forEach(line -> rows.add(row(line)));
         StringBuilder text = new StringBuilder(rows.size() > 1 ? TextTables.aligned(rows) : "");
         summary.forEach(line -> text.append(line).append('\n'));
@@ -135,11 +135,11 @@ final class ImagesCommand extends FleetCommand {
 
     private static List<String> row(BaseReport.Line line) {
         ContainerImage use = line.first().use();
-        BaseStatus stand = line.first().stand();
+        BaseStatus status = line.first().stand();
         return List.of(
-                dash(stand.base()),
-                dash(stand.words()),
-                dash(stand.newest()),
+                dash(status.base()),
+                dash(status.describe()),
+                dash(status.newest()),
                 use.namespace() + "/" + use.app(),
                 use.container(),
                 // Omit the long digest. The JSON output includes it.

@@ -33,7 +33,7 @@ import picocli.CommandLine.Spec;
             "  grey isolate --list                         all isolated pods"
         })
 final class IsolateCommand extends FleetCommand {
-    private static final DateTimeFormatter WHEN =
+    private static final DateTimeFormatter DATE_TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm").withZone(ZoneId.systemDefault());
 
     @Mixin
@@ -70,31 +70,31 @@ final class IsolateCommand extends FleetCommand {
     }
 
     private int list(LiveSession session) throws InterruptedException {
-        Asked<List<IsolatedPod>> asked = LiveSession.await(IsolatedPod.in(session.fleet()));
-        List<IsolatedPod> pods = asked.answers().values().stream()
+        Asked<List<IsolatedPod>> results = LiveSession.await(IsolatedPod.in(session.fleet()));
+        List<IsolatedPod> pods = results.answers().values().stream()
                 .flatMap(List::stream)
                 .filter(each -> !app.given()
                         || each.app().equals(app.name()) && each.namespace().equals(app.namespace()))
                 .toList();
-        if (pods.isEmpty() && app.given() && asked.errors().isEmpty()) {
+        if (pods.isEmpty() && app.given() && results.errors().isEmpty()) {
             SimilarApp.requireKnown(session, app.key());
         }
         List<List<String>> rows = pods.stream().map(IsolateCommand::row).toList();
         out().print(TextTables.fitted(rows, Consoles.size().columns(), "      "));
         if (pods.isEmpty()) {
-            out().println("no pod is isolated" + (asked.errors().isEmpty() ? "" : " in the reachable clusters"));
+            out().println("no pod is isolated" + (results.errors().isEmpty() ? "" : " in the reachable clusters"));
         }
-        return reportMissing(asked.errors());
+        return reportMissing(results.errors());
     }
 
     private static List<String> row(IsolatedPod pod) {
-        String end = pod.until().map(WHEN::format).orElse("");
+        String end = pod.until().map(DATE_TIME::format).orElse("");
         return List.of(
                 pod.cluster(),
                 pod.namespace() + "/" + (pod.app().isEmpty() ? "?" : pod.app()),
                 pod.name(),
                 pod.isOver() ? "ended" : end.isEmpty() ? "runs on" : "until " + end,
-                pod.since().map(at -> "isolated " + WHEN.format(at)).orElse("isolated")
+                pod.since().map(at -> "isolated " + DATE_TIME.format(at)).orElse("isolated")
                         + (pod.by().isEmpty() ? "" : " by " + pod.by()));
     }
 }

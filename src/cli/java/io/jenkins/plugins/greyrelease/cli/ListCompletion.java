@@ -99,23 +99,23 @@ final class ListCompletion {
     private ListCompletion() {}
 
     /** Whether the option takes a comma-separated list. */
-    static boolean takes(OptionSpec option) {
+    static boolean isListOption(OptionSpec option) {
         return option.splitRegex().equals(",");
     }
 
     /** Returns the code to append to picocli's script for bash and zsh. */
     static String inBash(CommandLine grey) {
-        Map<String, String> places = new TreeMap<>();
+        Map<String, String> cases = new TreeMap<>();
         CompletionCommand.commands(grey).forEach(command -> command.getValue().getCommandSpec().options().stream()
-                .filter(option ->
-                        takes(option) && !CompletionCommand.words(option).isEmpty())
-                .forEach(option -> places.merge(
-                        String.join(" ", CompletionCommand.words(option)),
+                .filter(option -> isListOption(option)
+                        && !CompletionCommand.candidates(option).isEmpty())
+                .forEach(option -> cases.merge(
+                        String.join(" ", CompletionCommand.candidates(option)),
                         '"' + command.getKey() + " " + option.longestName() + '"',
                         (one, other) -> one + "|" + other)));
         return IN_BASH.replace(
                 "PLACES",
-                places.entrySet().stream()
+                cases.entrySet().stream()
                         .map(each -> "    " + each.getValue() + ") all=(" + each.getKey() + ") ;;")
                         .collect(Collectors.joining("\n")));
     }

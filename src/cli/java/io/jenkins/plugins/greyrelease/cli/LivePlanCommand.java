@@ -88,15 +88,15 @@ final class LivePlanCommand extends BaseCommand {
         try (LiveSession session = LiveSession.open(clusters, err())) {
             LiveHost host = new LiveHost(
                     session,
-                    (wanted, hooks, ifBusy) -> {
+                    (releaseSpec, hooks, ifBusy) -> {
                         throw new IllegalStateException("a plan begins no release");
                     },
                     new BatchCheck(new CheckOptions(), System.in, session.person()),
                     err());
             ReleaseSpec wanted = SimilarApp.await(session, release.app().key(), request.spec(host));
             ReleaseForecast forecast = LiveSession.await(session.forecast(wanted));
-            if (outFile != null && !forecast.underWay().isEmpty()) {
-                err().println("grey: release " + forecast.underWay()
+            if (outFile != null && !forecast.resumedRelease().isEmpty()) {
+                err().println("grey: release " + forecast.resumedRelease()
                         + " is under way, and would go on; plan the next one when it has ended");
                 return ExitCodes.BAD_INPUT;
             }
@@ -105,13 +105,13 @@ final class LivePlanCommand extends BaseCommand {
                 SavedRelease saved = SavedRelease.of(step.name(), release.arguments(step, List.of()), wanted, forecast);
                 Files.writeString(outFile, saved.write());
             }
-            return told(forecast, release.app().whole());
+            return report(forecast, release.app().qualifiedName());
         } catch (InterruptedException e) {
             return ExitCodes.ABORTED;
         }
     }
 
-    private int told(ReleaseForecast forecast, String app) {
+    private int report(ReleaseForecast forecast, String app) {
         Optional<Plan> plan = forecast.plan();
         if (plan.isEmpty()) {
             err().println("grey: a release of " + app + " would not begin:");
@@ -126,8 +126,8 @@ final class LivePlanCommand extends BaseCommand {
             out().println(app + ": " + plan.get().total() + " pods in "
                     + plan.get().desired().size() + " clusters, plan hash "
                     + plan.get().hash().substring(0, 16));
-            if (!forecast.underWay().isEmpty()) {
-                out().println("would go on with release " + forecast.underWay() + ", which is under way");
+            if (!forecast.resumedRelease().isEmpty()) {
+                out().println("would go on with release " + forecast.resumedRelease() + ", which is under way");
             }
             forecast.remarks().forEach(out()::println);
             forecast.unproven().forEach(text -> out().println("note: " + text));

@@ -51,16 +51,18 @@ final class LoadClassesCommand extends BaseCommand {
     public Integer call() throws IOException {
         loadTransport();
         Queue<Throwable> errors = new ConcurrentLinkedQueue<>();
-        Path folder = Files.createTempDirectory("grey-classes-");
-        Path pipeline = Files.writeString(folder.resolve("Jenkinsfile"), PIPELINE);
-        Path report = folder.resolve("report.html");
+        Path directory = Files.createTempDirectory("grey-classes-");
+        Path pipeline = Files.writeString(directory.resolve("Jenkinsfile"), PIPELINE);
+        Path report = directory.resolve("report.html");
         int worst;
         try (LoopbackClusters clusters = new LoopbackClusters(List.of(CLUSTER), List.of(APP), PACE, errors::add)) {
-            List<String> where = List.of(
+            List<String> targetOptions = List.of(
                     "--context", CLUSTER, "--kubeconfig", clusters.kubeconfig().toString(), "--app", APP);
             worst = List.of(
-                            with(List.of("run", "--image", "cart:2", "--batches", "1,rest", "--check", "true"), where),
-                            with(List.of("status"), where),
+                            with(
+                                    List.of("run", "--image", "cart:2", "--batches", "1,rest", "--check", "true"),
+                                    targetOptions),
+                            with(List.of("status"), targetOptions),
                             List.of("rehearse", pipeline.toString(), "--report", report.toString()),
                             List.of("--help"))
                     .stream()
@@ -70,7 +72,7 @@ final class LoadClassesCommand extends BaseCommand {
         } finally {
             Files.deleteIfExists(report);
             Files.delete(pipeline);
-            Files.delete(folder);
+            Files.delete(directory);
         }
         errors.forEach(error -> err().println("grey: a mistake in the simulation: " + error));
         return errors.isEmpty() ? worst : ExitCodes.BUG;
@@ -115,8 +117,8 @@ final class LoadClassesCommand extends BaseCommand {
                 });
     }
 
-    private static List<String> with(List<String> command, List<String> where) {
-        return Stream.of(command, where).flatMap(List::stream).toList();
+    private static List<String> with(List<String> command, List<String> targetOptions) {
+        return Stream.of(command, targetOptions).flatMap(List::stream).toList();
     }
 
     private int run(List<String> command) {

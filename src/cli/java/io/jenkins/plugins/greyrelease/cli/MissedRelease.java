@@ -27,78 +27,82 @@ import java.util.Optional;
 final class MissedRelease {
     private final ReleaseCommand command;
     private final LiveSession session;
-    private final ReleasesUnderWay now;
+    private final ReleasesUnderWay releases;
     private final List<String> clusters;
     private final PrintWriter out;
     private final PrintWriter err;
 
-    MissedRelease(ReleaseCommand command, LiveSession session, ReleasesUnderWay now) {
+    MissedRelease(ReleaseCommand command, LiveSession session, ReleasesUnderWay releases) {
         this.command = command;
         this.session = session;
-        this.now = now;
-        this.clusters = now.missed().stream().map(each -> each.member().name()).toList();
+        this.releases = releases;
+        this.clusters =
+                releases.missed().stream().map(each -> each.member().name()).toList();
         this.out = command.out();
         this.err = command.err();
     }
 
-    int obey() throws InterruptedException {
+    int execute() throws InterruptedException {
         boolean resumes = command.order() == Command.RESUME;
-        boolean returns = command.order() == Command.ROLL_BACK_NOW || command.order() == Command.ABORT;
+        boolean rollsBack = command.order() == Command.ROLL_BACK_NOW || command.order() == Command.ABORT;
         String where = String.join(", ", clusters);
-        if (!resumes && !returns) {
-            err.println("grey: release " + now.missed().get(0).release() + " of "
-                    + command.app().whole() + " ended without " + where
+        if (!resumes && !rollsBack) {
+            err.println("grey: release " + releases.missed().get(0).release() + " of "
+                    + command.app().qualifiedName() + " ended without " + where
                     + " and is not gone on with there. To bring them to the version of the others: grey resume");
             return ExitCodes.BAD_INPUT;
         }
-        if (resumes && !command.check().said()) {
+        if (resumes && !command.check().isSpecified()) {
             err.println("grey: " + where + " missed a release, and this command would bring them to the version of the"
                     + " others. Say what follows each batch: --check COMMAND, --ask or --no-check");
             return ExitCodes.BAD_INPUT;
         }
         out.println(where + ": what is left there of release "
-                + now.missed().get(0).release() + ", which ended without it, is rolled back");
-        ReleaseEngine rollouts = session.rollouts();
-        LiveHost host =
-                new LiveHost(session, (spec, hooks, ifBusy) -> rollouts.takeBackThere(spec, hooks), after(), out);
-        int code = attendance(host).drive(wanted(new Change.Image(Optional.empty(), "unknown"), "rolled-back"), false);
-        return code != ExitCodes.OK || !resumes ? code : bring();
+                + releases.missed().get(0).release() + ", which ended without it, is rolled back");
+        ReleaseEngine rollouts = session.newEngine();
+        LiveHost host = new LiveHost(
+                session, (spec, hooks, ifBusy) -> rollouts.rollBackExcludedClusters(spec, hooks), batchCheck(), out);
+        int code = driver(host).drive(wanted(new Change.Image(Optional.empty(), "unknown"), "rolled-back"), false);
+        return code != ExitCodes.OK || !resumes ? code : catchUp();
     }
 
-    private int bring() throws InterruptedException {
+    private int catchUp() throws InterruptedException {
         VersionOfOthers version = LiveSession.await(VersionOfOthers.of(
                 session.fleet(),
-                now.others(),
+                releases.others(),
                 command.app().namespace(),
                 command.app().name()));
         if (version.image().isEmpty()) {
-            err.println("grey: the other clusters do not run one version (" + version.words()
+            err.println("grey: the other clusters do not run one version (" + version.description()
                     + "). Release the one that is meant: grey run --clusters " + String.join(",", clusters)
                     + " --image IMAGE");
             return ExitCodes.BAD_INPUT;
         }
-        BatchCheck after = after();
-        LiveHost host = new LiveHost(session, session.rollouts(), after, out);
+        BatchCheck batchCheck = batchCheck();
+        LiveHost host = new LiveHost(session, session.newEngine(), batchCheck, out);
         Change change = new Change.Image(Optional.empty(), version.image().get());
-        return attendance(host).drive(wanted(change, "released"), after.any());
+        return driver(host).drive(wanted(change, "released"), batchCheck.hasCheck());
     }
 
     private ReleaseDriver.Wanted wanted(Change change, String outcome) {
-        return new ReleaseDriver.Wanted(asked(change), IfBusy.REFUSE, outcome);
+        return new ReleaseDriver.Wanted(releaseSpec(change), IfBusy.REFUSE, outcome);
     }
 
-    private BatchCheck after() {
+    private BatchCheck batchCheck() {
         return new BatchCheck(command.check(), System.in, session.person());
     }
 
-    private ReleaseDriver attendance(LiveHost host) {
+    private ReleaseDriver driver(LiveHost host) {
         return new ReleaseDriver(
-                host, out, err, ResumeHint.goOn(command.spec(), command.app().whole()));
+                host,
+                out,
+                err,
+                ResumeHint.resumeCommand(command.spec(), command.app().qualifiedName()));
     }
 
     /** Reuses the settings of the missed release if they are known, and otherwise uses two batches. */
-    private ReleaseSpec asked(Change change) {
-        return now.missed()
+    private ReleaseSpec releaseSpec(Change change) {
+        return releases.missed()
                 .get(0)
                 .request()
                 .map(request -> request.with(change))

@@ -44,8 +44,8 @@ final class PipelineSurroundings {
      */
     Supplier<PipelineOptions> of(Path jenkinsfile) throws IOException {
         Optional<RehearsalFile> known = answers(jenkinsfile);
-        Map<String, Path> folders = LibraryFolders.of(libraries);
-        return () -> options(jenkinsfile, known, folders);
+        Map<String, Path> libraryDirectories = LibraryFolders.of(libraries);
+        return () -> options(jenkinsfile, known, libraryDirectories);
     }
 
     /** Passes each option with its value, or with null if it is not set. */
@@ -55,13 +55,14 @@ final class PipelineSurroundings {
         parameters.forEach((name, value) -> option.accept("--param", name + "=" + value));
     }
 
-    private PipelineOptions options(Path jenkinsfile, Optional<RehearsalFile> said, Map<String, Path> folders) {
+    private PipelineOptions options(
+            Path jenkinsfile, Optional<RehearsalFile> rehearsalFile, Map<String, Path> libraryDirectories) {
         PipelineOptions plain = PipelineOptions.defaults().workspace(files(jenkinsfile));
         // Command-line parameters take precedence over the file.
         PipelineOptions own = plain.parameters(parameters);
-        PipelineOptions answered = said.map(file -> file.applyTo(own)).orElse(own);
+        PipelineOptions answered = rehearsalFile.map(file -> file.applyTo(own)).orElse(own);
         PipelineOptions options = answered.answers(shells.after(answered.answers()));
-        for (Map.Entry<String, Path> library : folders.entrySet()) {
+        for (Map.Entry<String, Path> library : libraryDirectories.entrySet()) {
             options = options.library(library.getKey(), library.getValue());
         }
         return options;
@@ -77,11 +78,15 @@ final class PipelineSurroundings {
         while (root != null && !Files.exists(root.resolve(".git"))) {
             root = root.getParent();
         }
-        Path here = Path.of("");
+        Path workingDirectory = Path.of("");
         if (root == null) {
-            return Workspace.part(beside, List.of(beside, here));
+            return Workspace.part(beside, List.of(beside, workingDirectory));
         }
-        return Workspace.over(root, here.toAbsolutePath().startsWith(root) ? List.of(beside, here) : List.of(beside));
+        return Workspace.over(
+                root,
+                workingDirectory.toAbsolutePath().startsWith(root)
+                        ? List.of(beside, workingDirectory)
+                        : List.of(beside));
     }
 
     private Optional<RehearsalFile> answers(Path jenkinsfile) throws IOException {

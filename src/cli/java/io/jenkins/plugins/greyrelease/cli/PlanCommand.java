@@ -52,12 +52,12 @@ final class PlanCommand extends BaseCommand {
         if (outFile != null) {
             Files.writeString(outFile, text);
         }
-        out().print(json ? text : shown(plan));
+        out().print(json ? text : format(plan));
         out().flush();
         return ExitCodes.OK;
     }
 
-    private static String shown(Plan plan) {
+    private static String format(Plan plan) {
         var request = plan.request();
         String how = request.spread().name().toLowerCase(Locale.ROOT)
                 + (request.spread() == Spread.SEQUENCE && request.maxParallel() > 1

@@ -179,8 +179,8 @@ final class PlanInput {
         Map<String, Integer> desired = new LinkedHashMap<>();
         List<String> unknown =
                 names.stream().filter(n -> !counted.containsKey(n)).toList();
-        Optional<Integer> usual = unknown.isEmpty() || app == null ? Optional.empty() : replicas(problems);
-        names.forEach(name -> desired.put(name, counted.getOrDefault(name, usual.orElse(0))));
+        Optional<Integer> defaultReplicas = unknown.isEmpty() || app == null ? Optional.empty() : replicas(problems);
+        names.forEach(name -> desired.put(name, counted.getOrDefault(name, defaultReplicas.orElse(0))));
         if (!unknown.isEmpty() && manifests == null) {
             problems.add("--clusters: the number of pods is not said for " + String.join(", ", unknown)
                     + "; write name=pods, or give --manifests");

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeoutException;
 /** Prompts for confirmation before a promotion, and lists the batches whose checks would be skipped. */
 final class PromotionQuestion {
     /** Limits the wait for clusters, because a promotion may be urgent and a cluster may be unreachable. */
-    private static final long LONGEST_SECONDS = 10;
+    private static final long TIMEOUT_SECONDS = 10;
 
     private final ReleaseCommand command;
     private final LiveSession session;
@@ -25,22 +25,23 @@ final class PromotionQuestion {
         this.session = session;
     }
 
-    boolean confirmed(ReleasesUnderWay now) throws InterruptedException {
-        String question = "All clusters of release " + now.releases().get(0) + " of "
-                + command.app().whole() + " go to the new version at once. " + unchecked(now) + "\nPromote it? (for one"
+    boolean confirmed(ReleasesUnderWay releases) throws InterruptedException {
+        String question = "All clusters of release " + releases.releases().get(0) + " of "
+                + command.app().qualifiedName() + " go to the new version at once. " + unchecked(releases)
+                + "\nPromote it? (for one"
                 + " batch: grey next)";
         return new BatchCheck(command.check(), System.in, session.person()).confirmed(question, command.out()::println);
     }
 
-    private String unchecked(ReleasesUnderWay now) throws InterruptedException {
+    private String unchecked(ReleasesUnderWay releases) throws InterruptedException {
         String unknown = "It is not known which batches would not be checked";
-        if (now.request().isEmpty()) {
+        if (releases.request().isEmpty()) {
             return unknown + ": the record of the release does not say what was asked for.";
         }
-        CompletableFuture<ReleaseForecast> asked =
-                session.forecast(now.request().get());
+        CompletableFuture<ReleaseForecast> forecast =
+                session.forecast(releases.request().get());
         try {
-            ReleaseForecast found = asked.get(LONGEST_SECONDS, TimeUnit.SECONDS);
+            ReleaseForecast found = forecast.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
             List<String> left = found.checksLeft();
             if (found.plan().isEmpty()) {
                 return unknown + ": " + Message.list(found.problems());
@@ -49,7 +50,7 @@ final class PromotionQuestion {
         } catch (TimeoutException e) {
             return unknown + ": not every cluster answers.";
         } catch (ExecutionException e) {
-            return unknown + ": " + Causes.words(e);
+            return unknown + ": " + Causes.describe(e);
         }
     }
 }

@@ -76,14 +76,14 @@ final class RehearseCommand extends BaseCommand {
         TextFiles.mustBeWritable(report);
         TextFiles.mustBeWritable(trace);
         TextFiles.mustBeWritable(writes);
-        PrintWriter said = json ? err() : out();
-        boolean live = !json && Consoles.attended() && System.getenv("NO_COLOR") == null;
-        RehearsalProgress progress = live ? new LiveProgress(said) : new LogProgress(said);
+        PrintWriter console = json ? err() : out();
+        boolean live = !json && Consoles.isInteractive() && System.getenv("NO_COLOR") == null;
+        RehearsalProgress progress = live ? new LiveProgress(console) : new LogProgress(console);
         EngineFactory engine = (fleet, registries, scheduler, ids) -> new ReleaseEngine(
                 () -> fleet, () -> registries, scheduler, ids, ExtensionJars.installed(), "grey-rehearse");
-        RehearsalResult result = input.drawn().isPresent()
-                ? RandomRehearsal.run(input.drawn().getAsLong(), input.drawsTraffic(), engine, progress)
-                : Rehearsal.run(input.options(said), engine, progress, writeLog());
+        RehearsalResult result = input.generatorSeed().isPresent()
+                ? RandomRehearsal.run(input.generatorSeed().getAsLong(), input.generatesTraffic(), engine, progress)
+                : Rehearsal.run(input.options(console), engine, progress, writeLog());
         if (progress instanceof LiveProgress shown) {
             shown.end();
         }
@@ -95,7 +95,7 @@ final class RehearseCommand extends BaseCommand {
             out().print(TraceJson.of(result.trace()));
             out().flush();
         }
-        printSummary(result, said);
+        printSummary(result, console);
         return exitCode(result);
     }
 
@@ -119,7 +119,7 @@ final class RehearseCommand extends BaseCommand {
     private void printSummary(RehearsalResult result, PrintWriter out) {
         Trace trace = result.trace();
         out.println();
-        result.failure().ifPresent(why -> out.println(trace.verdict().title() + ": " + why));
+        result.failure().ifPresent(reason -> out.println(trace.verdict().title() + ": " + reason));
         for (ClusterOutcome outcome : trace.outcomes()) {
             out.printf(
                     "  %-12s %-16s %s%s%n",
@@ -135,7 +135,7 @@ final class RehearseCommand extends BaseCommand {
         out.println(trace.verdict().title() + ". " + trace.sentence());
         out.printf(
                 "%s of virtual time, %d events with all invariants checked, seed %d. Report: %s%n",
-                Durations.words(trace.length()),
+                Durations.describe(trace.length()),
                 trace.simulation().events(),
                 trace.simulation().seed(),
                 report);

@@ -56,7 +56,7 @@ final class RehearseInput {
         }
     }
 
-    private static final Set<String> OF_A_PIPELINE = Set.of(
+    private static final Set<String> JENKINSFILE_OPTIONS = Set.of(
             "--manifests",
             "--fleet",
             "--fault",
@@ -149,14 +149,14 @@ final class RehearseInput {
     @Mixin
     private PipelineSurroundings surroundings = new PipelineSurroundings();
 
-    private TerminalInputGate asking;
+    private TerminalInputGate terminalGate;
 
     /**
      * Returns the seed for a generated release, or empty if a Jenkinsfile is given.
      *
      * @throws ParameterException if neither is given, or if the options do not fit the chosen mode
      */
-    OptionalLong drawn() {
+    OptionalLong generatorSeed() {
         if (jenkinsfile != null && traffic) {
             throw new ParameterException(
                     spec.commandLine(),
@@ -167,7 +167,7 @@ final class RehearseInput {
         }
         List<String> own = spec.commandLine().getParseResult().matchedOptions().stream()
                 .map(option -> option.longestName())
-                .filter(OF_A_PIPELINE::contains)
+                .filter(JENKINSFILE_OPTIONS::contains)
                 .toList();
         if (!spec.commandLine().getParseResult().hasMatchedOption("--seed")) {
             throw new ParameterException(
@@ -182,18 +182,18 @@ final class RehearseInput {
     }
 
     /** Whether the seed generates traffic releases instead of a plain release. */
-    boolean drawsTraffic() {
+    boolean generatesTraffic() {
         return traffic;
     }
 
     /**
      * Builds the rehearsal options.
      *
-     * @param said receives prompts, and warnings about code that Jenkins would reject
+     * @param console receives prompts, and warnings about code that Jenkins would reject
      * @throws IOException if a file cannot be read
      */
-    RehearsalOptions options(PrintWriter said) throws IOException {
-        String text = TextFiles.script(jenkinsfile, said);
+    RehearsalOptions options(PrintWriter console) throws IOException {
+        String text = TextFiles.script(jenkinsfile, console);
         Optional<FleetSpec> spec = fleet == null
                 ? Optional.empty()
                 : Optional.of(FleetReader.read(fleet.toString(), TextFiles.read(fleet)));
@@ -211,61 +211,61 @@ final class RehearseInput {
                         ? Optional.empty()
                         : Optional.of(AutoscaleConfig.read(autoscale.toString(), TextFiles.read(autoscale))),
                 seed,
-                gate(said),
+                gate(console),
                 votes.voters(),
-                whenPaused(said),
+                whenPaused(console),
                 surroundings.of(jenkinsfile),
                 replay());
     }
 
-    private InputGate gate(PrintWriter said) {
+    private InputGate gate(PrintWriter console) {
         return switch (approve) {
             case ALWAYS -> InputGate.ALWAYS;
             case NEVER -> InputGate.NEVER;
-            case ASK -> asking(said);
+            case ASK -> terminalGate(console);
         };
     }
 
     /** All prompts share one instance, because they read the same terminal. */
-    private TerminalInputGate asking(PrintWriter said) {
-        if (asking == null) {
-            asking = new TerminalInputGate(System.in, said, System.getProperty("user.name", "you"));
+    private TerminalInputGate terminalGate(PrintWriter console) {
+        if (terminalGate == null) {
+            terminalGate = new TerminalInputGate(System.in, console, System.getProperty("user.name", "you"));
         }
-        return asking;
+        return terminalGate;
     }
 
-    private WhenPaused whenPaused(PrintWriter said) {
+    private WhenPaused whenPaused(PrintWriter console) {
         return switch (whenPaused) {
             case STOP -> WhenPaused.STOP;
             case RESUME -> WhenPaused.RESUME;
             case ROLLBACK -> WhenPaused.ROLLBACK;
-            case ASK -> asking(said);
+            case ASK -> terminalGate(console);
         };
     }
 
     /** Returns the command line that reproduces this rehearsal, without the output file options. */
     private String replay() {
-        List<String> words = new ArrayList<>(List.of("./grey", "rehearse", jenkinsfile.toString()));
-        add(words, "--manifests", manifests);
-        add(words, "--fleet", fleet);
-        faults.forEach(fault -> add(words, "--fault", fault));
-        add(words, "--load", load);
-        add(words, "--autoscale", autoscale);
-        surroundings.replay((option, value) -> add(words, option, value));
+        List<String> arguments = new ArrayList<>(List.of("./grey", "rehearse", jenkinsfile.toString()));
+        add(arguments, "--manifests", manifests);
+        add(arguments, "--fleet", fleet);
+        faults.forEach(fault -> add(arguments, "--fault", fault));
+        add(arguments, "--load", load);
+        add(arguments, "--autoscale", autoscale);
+        surroundings.replay((option, value) -> add(arguments, option, value));
         if (approve == Approve.NEVER) {
-            add(words, "--approve", "never");
+            add(arguments, "--approve", "never");
         }
-        votes.replay((option, value) -> add(words, option, value));
+        votes.replay((option, value) -> add(arguments, option, value));
         if (whenPaused == Paused.RESUME || whenPaused == Paused.ROLLBACK) {
-            add(words, "--when-paused", whenPaused.toString());
+            add(arguments, "--when-paused", whenPaused.toString());
         }
-        add(words, "--seed", seed);
-        return String.join(" ", words);
+        add(arguments, "--seed", seed);
+        return String.join(" ", arguments);
     }
 
-    private static void add(List<String> words, String option, Object value) {
+    private static void add(List<String> arguments, String option, Object value) {
         if (value != null) {
-            words.addAll(List.of(option, ResumeHint.quoted(value.toString())));
+            arguments.addAll(List.of(option, ResumeHint.quoted(value.toString())));
         }
     }
 }

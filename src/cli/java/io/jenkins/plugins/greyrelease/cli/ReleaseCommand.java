@@ -49,7 +49,7 @@ abstract class ReleaseCommand extends FleetCommand {
     }
 
     /** Prompts at the terminal if confirmation is needed, and blocks until the user responds. */
-    boolean confirmed(LiveSession session, ReleasesUnderWay now) throws InterruptedException {
+    boolean confirmed(LiveSession session, ReleasesUnderWay releases) throws InterruptedException {
         return true;
     }
 
@@ -71,28 +71,30 @@ abstract class ReleaseCommand extends FleetCommand {
 
     @Override
     public Integer call() throws IOException {
-        check().verify(Consoles.attended());
-        String whole = app.whole();
+        check().verify(Consoles.isInteractive());
+        String appName = app.qualifiedName();
         try (LiveSession session = LiveSession.open(clusters, err())) {
-            ReleasesUnderWay now = LiveSession.await(
+            ReleasesUnderWay releases = LiveSession.await(
                     ReleasesUnderWay.find(session.fleet(), app.namespace(), app.name(), session.scheduler()));
-            now.silent().forEach(each -> err().println("grey: not asked: " + each.getMessage()));
-            if (now.locked().isEmpty()
-                    && !now.driven().isEmpty()
-                    && !now.silent().isEmpty()) {
-                return ask(session, now, now.driven().get(0));
+            releases.unreachable().forEach(each -> err().println("grey: not asked: " + each.getMessage()));
+            if (releases.locked().isEmpty()
+                    && !releases.driven().isEmpty()
+                    && !releases.unreachable().isEmpty()) {
+                return send(session, releases, releases.driven().get(0));
             }
-            if (now.locked().isEmpty()) {
-                return now.missed().isEmpty() ? nothing(session, now) : new MissedRelease(this, session, now).obey();
+            if (releases.locked().isEmpty()) {
+                return releases.missed().isEmpty()
+                        ? reportNoRelease(session, releases)
+                        : new MissedRelease(this, session, releases).execute();
             }
-            if (now.releases().size() > 1) {
-                return two(now, whole);
+            if (releases.releases().size() > 1) {
+                return reportAmbiguousRelease(releases, appName);
             }
-            if (!confirmed(session, now)) {
+            if (!confirmed(session, releases)) {
                 err().println("grey: nothing was asked of the release");
                 return ExitCodes.ABORTED;
             }
-            return ask(session, now, now.locked().get(0));
+            return send(session, releases, releases.locked().get(0));
         } catch (InterruptedException e) {
             err().println("grey: stopped; the release may still carry the command out");
             return ExitCodes.ABORTED;
@@ -105,65 +107,67 @@ abstract class ReleaseCommand extends FleetCommand {
         }
     }
 
-    private int nothing(LiveSession session, ReleasesUnderWay now) throws InterruptedException {
-        String whole = app.whole();
-        if (!now.silent().isEmpty()) {
-            err().println("grey: no release of " + whole + " was found, and not every cluster answers"
+    private int reportNoRelease(LiveSession session, ReleasesUnderWay releases) throws InterruptedException {
+        String appName = app.qualifiedName();
+        if (!releases.unreachable().isEmpty()) {
+            err().println("grey: no release of " + appName + " was found, and not every cluster answers"
                     + (order == Command.ROLL_BACK_NOW
-                            ? "; to return to the version before in those that do: " + earlier()
+                            ? "; to return to the version before in those that do: " + earlierVersionHint()
                             : ""));
             return ExitCodes.OPEN;
         }
         err().println(
-                        now.others().isEmpty()
-                                ? "grey: no cluster has deployment " + whole + SimilarApp.question(session, app.key())
-                                : "grey: no release of " + whole + " is under way in " + String.join(", ", now.others())
+                        releases.others().isEmpty()
+                                ? "grey: no cluster has deployment " + appName
+                                        + SimilarApp.suggestion(session, app.key())
+                                : "grey: no release of " + appName + " is under way in "
+                                        + String.join(", ", releases.others())
                                         + (order == Command.ROLL_BACK_NOW
-                                                ? "; to return to the version before: " + earlier()
+                                                ? "; to return to the version before: " + earlierVersionHint()
                                                 : ""));
         return ExitCodes.BAD_INPUT;
     }
 
-    private String earlier() {
-        return ResumeHint.earlier(spec, app.whole());
+    private String earlierVersionHint() {
+        return ResumeHint.earlier(spec, app.qualifiedName());
     }
 
-    private int two(ReleasesUnderWay now, String whole) {
-        err().println("grey: several releases of " + whole + " are under way; say which by its clusters:");
-        now.releases().forEach(release -> err().println(
-                        "  release " + release + ": --clusters " + String.join(",", now.clusters(release))));
+    private int reportAmbiguousRelease(ReleasesUnderWay releases, String appName) {
+        err().println("grey: several releases of " + appName + " are under way; say which by its clusters:");
+        releases.releases().forEach(release -> err().println(
+                        "  release " + release + ": --clusters " + String.join(",", releases.clusters(release))));
         return ExitCodes.BAD_INPUT;
     }
 
-    private int ask(LiveSession session, ReleasesUnderWay now, ReleasesUnderWay.Locked first)
+    private int send(LiveSession session, ReleasesUnderWay releases, ReleasesUnderWay.Locked first)
             throws InterruptedException {
-        RemoteCommand asking = new RemoteCommand(
+        RemoteCommand remoteCommand = new RemoteCommand(
                 first,
                 app.namespace(),
                 app.name(),
                 new RemoteCommand.Wish(order, session.person(), without),
                 session.scheduler(),
                 session.ids());
-        Answer answer = LiveSession.await(asking.ask(session.proof()));
+        Answer answer = LiveSession.await(remoteCommand.ask(session.proof()));
         if (answer instanceof Answer.Heard heard) {
-            String words = heard.words().orElse("received by " + heard.holder());
-            out().println(words);
+            String message = heard.words().orElse("received by " + heard.holder());
+            out().println(message);
             out().println("driven by " + heard.holder());
             return heard.refused() ? ExitCodes.BAD_INPUT : ExitCodes.OK;
         }
         if (answer instanceof Answer.Unheard unheard) {
-            err().println("grey: " + unheard.holder() + " drives release " + first.release() + " of " + app.whole()
-                    + " and did not take the command; give it there. Nothing was changed");
+            err().println("grey: " + unheard.holder() + " drives release " + first.release() + " of "
+                    + app.qualifiedName() + " and did not take the command; give it there. Nothing was changed");
             return ExitCodes.FAILED;
         }
         if (answer instanceof Answer.Ended) {
-            err().println("grey: release " + first.release() + " of " + app.whole() + " has ended meanwhile");
+            err().println("grey: release " + first.release() + " of " + app.qualifiedName() + " has ended meanwhile");
             return ExitCodes.BAD_INPUT;
         }
         if (first.ended()) {
-            LiveSession.await(asking.withdraw());
-            return nothing(session, now);
+            LiveSession.await(remoteCommand.withdraw());
+            return reportNoRelease(session, releases);
         }
-        return new ReleaseTakeover(this, session, now).drive(asking);
+        return new ReleaseTakeover(this, session, releases).drive(remoteCommand);
     }
 }

@@ -93,8 +93,8 @@ final class ReleaseCommandSet {
         }
 
         @Override
-        boolean confirmed(LiveSession session, ReleasesUnderWay now) throws InterruptedException {
-            return yes || !Consoles.attended() || new PromotionQuestion(this, session).confirmed(now);
+        boolean confirmed(LiveSession session, ReleasesUnderWay releases) throws InterruptedException {
+            return yes || !Consoles.isInteractive() || new PromotionQuestion(this, session).confirmed(releases);
         }
     }
 

@@ -32,62 +32,63 @@ final class ReleaseTakeover {
     private final PrintWriter out;
     private final PrintWriter err;
 
-    ReleaseTakeover(ReleaseCommand command, LiveSession session, ReleasesUnderWay now) {
+    ReleaseTakeover(ReleaseCommand command, LiveSession session, ReleasesUnderWay releases) {
         this.command = command;
         this.session = session;
-        this.now = now;
+        this.now = releases;
         this.out = command.out();
         this.err = command.err();
     }
 
-    int drive(RemoteCommand asking) throws InterruptedException {
-        boolean back = command.order() == Command.ROLL_BACK_NOW || command.order() == Command.ABORT;
+    int drive(RemoteCommand remoteCommand) throws InterruptedException {
+        boolean rollsBack = command.order() == Command.ROLL_BACK_NOW || command.order() == Command.ABORT;
         Optional<ReleaseSpec> request = now.request();
         String release =
-                "release " + now.releases().get(0) + " of " + command.app().whole();
-        if (request.isEmpty() && !back) {
-            return refused(
-                    asking,
+                "release " + now.releases().get(0) + " of " + command.app().qualifiedName();
+        if (request.isEmpty() && !rollsBack) {
+            return reject(
+                    remoteCommand,
                     "nobody drives " + release + ", and its record does not say what was asked for. Run it again as it"
                             + " was (grey run with the same arguments), or roll it back");
         }
-        List<String> whole = now.clusters(now.releases().get(0));
-        List<String> gone = whole.stream()
+        List<String> releaseClusters = now.clusters(now.releases().get(0));
+        List<String> missingClusters = releaseClusters.stream()
                 .filter(each -> !session.fleet().names().contains(each)
                         && !command.without().contains(each))
                 .toList();
-        if (!gone.isEmpty() && (!back || command.clusters.chooses())) {
+        if (!missingClusters.isEmpty() && (!rollsBack || command.clusters.selectsClusters())) {
             // A full rollback skips clusters that are no longer in the fleet. Other cases need every cluster.
-            return refused(
-                    asking,
+            return reject(
+                    remoteCommand,
                     "nobody drives " + release + ", so this command would, and needs all its clusters: "
-                            + String.join(",", whole) + ". Name them all, or add --without " + String.join(",", gone)
+                            + String.join(",", releaseClusters) + ". Name them all, or add --without "
+                            + String.join(",", missingClusters)
                             + " to end the release without it");
         }
         boolean checked = command.order() == Command.RESUME || command.order() == Command.NEXT;
-        if (checked && !command.check().said()) {
-            return refused(
-                    asking,
+        if (checked && !command.check().isSpecified()) {
+            return reject(
+                    remoteCommand,
                     "nobody drives " + release + ", so this command would. The clusters do not say what follows each"
                             + " batch: say --check COMMAND, --ask or --no-check");
         }
         if (command.order() == Command.RESUME && now.paused().isEmpty()) {
             // The release is not paused, so taking it over is enough to continue it.
-            LiveSession.await(asking.withdraw());
+            LiveSession.await(remoteCommand.withdraw());
         }
         out.println("nobody drives " + release + ": this command does");
-        BatchCheck after = new BatchCheck(command.check(), System.in, session.person());
-        boolean stays = back || command.order() == Command.PAUSE;
-        LiveHost host = new LiveHost(session, begin(request.isPresent()), after, out) {
+        BatchCheck batchCheck = new BatchCheck(command.check(), System.in, session.person());
+        boolean stopsAdvancing = rollsBack || command.order() == Command.PAUSE;
+        LiveHost host = new LiveHost(session, releaseStarter(request.isPresent()), batchCheck, out) {
             @Override
             public void log(ReleaseEvent event) {
                 // Printing the plan of the new version would suggest that the release is continuing.
-                if (!stays || event.kind() != ReleaseEvent.Kind.ATTACHED) {
+                if (!stopsAdvancing || event.kind() != ReleaseEvent.Kind.ATTACHED) {
                     super.log(event);
                 }
             }
         };
-        ReleaseSpec spec = request.orElseGet(this::unknown).without(command.without());
+        ReleaseSpec spec = request.orElseGet(this::rollbackSpec).without(command.without());
         if (command.order() == Command.PAUSE) {
             return pause(host, spec);
         }
@@ -95,23 +96,25 @@ final class ReleaseTakeover {
                         host,
                         out,
                         err,
-                        ResumeHint.goOn(command.spec(), command.app().whole()))
-                .drive(new ReleaseDriver.Wanted(spec, IfBusy.REFUSE, back ? "rolled-back" : "released"), after.any());
+                        ResumeHint.resumeCommand(command.spec(), command.app().qualifiedName()))
+                .drive(
+                        new ReleaseDriver.Wanted(spec, IfBusy.REFUSE, rollsBack ? "rolled-back" : "released"),
+                        batchCheck.hasCheck());
     }
 
-    private int refused(RemoteCommand asking, String why) throws InterruptedException {
-        LiveSession.await(asking.withdraw());
-        err.println("grey: " + why);
+    private int reject(RemoteCommand remoteCommand, String reason) throws InterruptedException {
+        LiveSession.await(remoteCommand.withdraw());
+        err.println("grey: " + reason);
         return ExitCodes.BAD_INPUT;
     }
 
-    private Releases begin(boolean known) {
-        ReleaseEngine rollouts = session.rollouts();
-        return known ? rollouts : (spec, hooks, ifBusy) -> rollouts.takeBack(spec, hooks);
+    private Releases releaseStarter(boolean known) {
+        ReleaseEngine rollouts = session.newEngine();
+        return known ? rollouts : (spec, hooks, ifBusy) -> rollouts.rollBack(spec, hooks);
     }
 
     /** Builds a minimal specification, because the clusters hold everything that a rollback needs. */
-    private ReleaseSpec unknown() {
+    private ReleaseSpec rollbackSpec() {
         Map<String, Object> given = Map.of(
                 "app", command.app().name(),
                 "namespace", command.app().namespace());
@@ -120,20 +123,20 @@ final class ReleaseTakeover {
 
     /** Attaches to the release, pauses it, and detaches once all clusters have stored the pause. */
     private int pause(LiveHost host, ReleaseSpec spec) throws InterruptedException {
-        CompletableFuture<Void> heard = new CompletableFuture<>();
+        CompletableFuture<Void> received = new CompletableFuture<>();
         host.listen(event -> {
             if (event.kind() == ReleaseEvent.Kind.ASKED) {
-                heard.complete(null);
+                received.complete(null);
             }
         });
         ReleaseRun run = new ReleaseRun(host, spec, false, IfBusy.REFUSE);
         CompletableFuture<?> ended = run.start();
-        ended.thenRun(() -> heard.complete(null));
-        LiveSession.await(heard);
+        ended.thenRun(() -> received.complete(null));
+        LiveSession.await(received);
         try {
             out.println(LiveSession.await(run.release().command(Command.PAUSE, session.person())));
         } catch (CompletionException e) {
-            err.println("grey: " + Causes.words(e));
+            err.println("grey: " + Causes.describe(e));
             return ExitCodes.BAD_INPUT;
         } finally {
             LiveSession.await(run.release().detach());

@@ -105,7 +105,7 @@ final class RunCommand extends BaseCommand {
     }
 
     private int release() throws IOException {
-        check.verify(Consoles.attended());
+        check.verify(Consoles.isInteractive());
         Optional<SavedRelease> saved = saved();
         ReleaseRequest request = saved.map(SavedRelease::request).orElseGet(() -> release.request(List.of()));
         return terminal().run(request, saved, report);

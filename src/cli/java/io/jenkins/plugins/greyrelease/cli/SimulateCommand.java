@@ -49,7 +49,7 @@ import picocli.CommandLine.Parameters;
         })
 final class SimulateCommand extends BaseCommand {
     /** The age of the apps when serving starts. It is longer than they need to become ready. */
-    private static final Duration AGE = Duration.ofMinutes(30);
+    private static final Duration INITIAL_AGE = Duration.ofMinutes(30);
 
     private static final int TOKEN_LENGTH = 32;
 
@@ -135,15 +135,15 @@ final class SimulateCommand extends BaseCommand {
         TextFiles.mustBeWritable(writes);
         FleetSpec clusters = FleetReader.read(fleet.toString(), TextFiles.read(fleet));
         String secret = token == null ? new RandomIds().next(TOKEN_LENGTH) : token;
-        try (LiveScheduler live = new LiveScheduler(2, this::told)) {
+        try (LiveScheduler live = new LiveScheduler(2, this::reportFailure)) {
             // Clients compute object ages from this machine's clock.
-            VirtualTime time = new VirtualTime(live.now().minus(AGE));
+            VirtualTime time = new VirtualTime(live.now().minus(INITIAL_AGE));
             StandaloneClusters simulation = simulation(clusters, time);
             List<HttpSite> sites = services ? simulation.createServices() : List.of();
             if (writes != null) {
                 new WriteLog(writes).observe(simulation.fleet());
             }
-            time.advance(AGE.minus(time.elapsed()));
+            time.advance(INITIAL_AGE.minus(time.elapsed()));
             // Also make up for the real time that the setup took.
             Duration behind = Duration.between(time.now(), live.now());
             time.advance(behind.isNegative() ? Duration.ZERO : behind);
@@ -153,36 +153,36 @@ final class SimulateCommand extends BaseCommand {
                 for (HttpSite site : sites) {
                     serve(served, site);
                 }
-                say(served, clusters);
-                untilStopped(served);
+                printConnectionDetails(served, clusters);
+                runUntilStopped(served);
             }
         }
         return ExitCodes.OK;
     }
 
     private void check() {
-        List<String> wrong = new ArrayList<>();
+        List<String> problems = new ArrayList<>();
         if (!(pace > 0 && pace <= 1000)) {
-            wrong.add("--pace: '" + pace + "' is not more than 0 and at most 1000");
+            problems.add("--pace: '" + pace + "' is not more than 0 and at most 1000");
         }
         if (port < 0 || port > 65535) {
-            wrong.add("--port: '" + port + "' is no port (0 to 65535)");
+            problems.add("--port: '" + port + "' is no port (0 to 65535)");
         }
         if (!apps.isEmpty() && !manifests.isEmpty()) {
-            wrong.add("--app and --manifests do not go together");
+            problems.add("--app and --manifests do not go together");
         }
         if (!apps.isEmpty() && jenkinsfile != null) {
-            wrong.add("--app and --jenkinsfile cannot be combined");
+            problems.add("--app and --jenkinsfile cannot be combined");
         }
         Stream.of("--rehearsal", "--library", "--param")
                 .filter(option -> jenkinsfile == null
                         && spec.commandLine().getParseResult().hasMatchedOption(option))
-                .forEach(option -> wrong.add(option + " requires --jenkinsfile"));
+                .forEach(option -> problems.add(option + " requires --jenkinsfile"));
         apps.stream()
                 .filter(app -> !app.matches("[a-z0-9-]{1,63}/[a-z0-9.-]{1,63}"))
-                .forEach(app -> wrong.add("--app: '" + app + "' is not NAMESPACE/NAME"));
-        if (!wrong.isEmpty()) {
-            throw usageError(String.join("; ", wrong));
+                .forEach(app -> problems.add("--app: '" + app + "' is not NAMESPACE/NAME"));
+        if (!problems.isEmpty()) {
+            throw usageError(String.join("; ", problems));
         }
     }
 
@@ -228,19 +228,19 @@ final class SimulateCommand extends BaseCommand {
     }
 
     private ServedFleet serve(
-            StandaloneClusters simulation, VirtualTime time, LiveScheduler live, ServedFleet.Options how)
+            StandaloneClusters simulation, VirtualTime time, LiveScheduler live, ServedFleet.Options options)
             throws IOException {
         try {
-            return new ServedFleet(simulation.fleet().clusters(), time, live, how, this::told);
+            return new ServedFleet(simulation.fleet().clusters(), time, live, options, this::reportFailure);
         } catch (BindException e) {
             FileSystemException plain =
-                    new FileSystemException("port " + how.port() + " cannot be had: " + e.getMessage());
+                    new FileSystemException("port " + options.port() + " cannot be had: " + e.getMessage());
             plain.initCause(e);
             throw plain;
         }
     }
 
-    private void say(ServedFleet served, FleetSpec clusters) throws IOException {
+    private void printConnectionDetails(ServedFleet served, FleetSpec clusters) throws IOException {
         if (kubeconfig == null) {
             out().print(served.kubeconfig());
         } else {
@@ -261,7 +261,7 @@ final class SimulateCommand extends BaseCommand {
         Files.writeString(kubeconfig, text);
     }
 
-    private static void untilStopped(ServedFleet served) {
+    private static void runUntilStopped(ServedFleet served) {
         Thread onCtrlC = new Thread(served::close, "grey-release-stop");
         Runtime.getRuntime().addShutdownHook(onCtrlC);
         try {
@@ -272,7 +272,7 @@ final class SimulateCommand extends BaseCommand {
         }
     }
 
-    private void told(Throwable failure) {
+    private void reportFailure(Throwable failure) {
         err().println("grey: a mistake in the simulation: " + failure);
         failure.printStackTrace(err());
         err().flush();

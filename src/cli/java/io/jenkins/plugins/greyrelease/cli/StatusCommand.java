@@ -48,7 +48,7 @@ import picocli.CommandLine.Option;
         })
 final class StatusCommand extends FleetCommand {
 
-    private static final Duration EVERY = Duration.ofMillis(500);
+    private static final Duration REFRESH_INTERVAL = Duration.ofMillis(500);
 
     private static final Duration FAILOVER_INTERVAL = Duration.ofSeconds(3);
 
@@ -74,7 +74,7 @@ final class StatusCommand extends FleetCommand {
             List<ClusterReading> first =
                     LiveSession.await(fleet.once().thenCombine(listed, (readings, done) -> readings));
             if (only.isPresent() && first.stream().allMatch(each -> each.apps().isEmpty())) {
-                return unknown(only.get(), fleet, first);
+                return reportUnknownApp(only.get(), fleet, first);
             }
             if (watch) {
                 new Screen(session).show(fleet);
@@ -82,7 +82,7 @@ final class StatusCommand extends FleetCommand {
             }
             out().print(text(first, session.scheduler().now(), Consoles.size().columns()));
             out().flush();
-            return failovers(first).isUnfinished() || !labelled.errors().isEmpty() ? ExitCodes.OPEN : code(first);
+            return failovers(first).isUnfinished() || !labelled.errors().isEmpty() ? ExitCodes.OPEN : exitCode(first);
         } catch (InterruptedException e) {
             // Ctrl-C is the normal way to end --watch. Otherwise, exit code 0 would imply that no release is in
             // progress.
@@ -132,20 +132,20 @@ final class StatusCommand extends FleetCommand {
      * Builds the command line that resumes a release. It prompts the user after each batch, because the original check
      * is unknown.
      */
-    private Function<ReleaseOverview, String> resume(List<ClusterReading> seen, Instant now) {
-        Map<AppKey, Long> releases = ReleaseOverview.of(seen, now).stream()
+    private Function<ReleaseOverview, String> resume(List<ClusterReading> readings, Instant now) {
+        Map<AppKey, Long> releases = ReleaseOverview.of(readings, now).stream()
                 .collect(Collectors.groupingBy(ReleaseOverview::key, Collectors.counting()));
         return release -> ResumeHint.resumeAlone(
                 spec,
-                release.key().words(),
-                releases.get(release.key()) == 1 && !clusters.chooses()
+                release.key().describe(),
+                releases.get(release.key()) == 1 && !clusters.selectsClusters()
                         ? List.of()
                         : release.clusters().stream()
                                 .map(ClusterProgress::cluster)
                                 .toList());
     }
 
-    private static int code(List<ClusterReading> clusters) {
+    private static int exitCode(List<ClusterReading> clusters) {
         boolean open = clusters.stream()
                 .anyMatch(each -> each.silence().isPresent()
                         || each.apps().stream().anyMatch(one -> !one.release().isEmpty()));
@@ -153,19 +153,20 @@ final class StatusCommand extends FleetCommand {
     }
 
     /** Reports an app that no cluster has. This is an error, because the name may be mistyped. */
-    private int unknown(AppKey wanted, FleetWatch fleet, List<ClusterReading> clusters) throws InterruptedException {
-        List<String> silent = clusters.stream()
+    private int reportUnknownApp(AppKey wanted, FleetWatch fleet, List<ClusterReading> clusters)
+            throws InterruptedException {
+        List<String> unreachable = clusters.stream()
                 .filter(each -> each.silence().isPresent())
                 .map(each -> each.cluster() + ": "
                         + each.silence()
-                                .map(silence -> silence.why().isEmpty() ? "no answer" : silence.why())
+                                .map(silence -> silence.reason().isEmpty() ? "no answer" : silence.reason())
                                 .orElse(""))
                 .toList();
-        err().println("grey: no cluster" + (silent.isEmpty() ? "" : " that answers") + " has deployment "
-                + wanted.words() + SimilarApp.question(wanted, LiveSession.await(fleet.names())));
-        silent.forEach(line -> err().println("  " + line));
+        err().println("grey: no cluster" + (unreachable.isEmpty() ? "" : " that answers") + " has deployment "
+                + wanted.describe() + SimilarApp.suggestion(wanted, LiveSession.await(fleet.names())));
+        unreachable.forEach(line -> err().println("  " + line));
         err().flush();
-        return silent.isEmpty() ? ExitCodes.BAD_INPUT : ExitCodes.OPEN;
+        return unreachable.isEmpty() ? ExitCodes.BAD_INPUT : ExitCodes.OPEN;
     }
 
     /**
@@ -175,7 +176,7 @@ final class StatusCommand extends FleetCommand {
     private final class Screen {
         private final LiveSession session;
         private final LinkedBlockingQueue<Boolean> ticks = new LinkedBlockingQueue<>();
-        private final boolean redraws = Consoles.attended() && !json && System.getenv("NO_COLOR") == null;
+        private final boolean redraws = Consoles.isInteractive() && !json && System.getenv("NO_COLOR") == null;
         private String last = "";
 
         Screen(LiveSession session) {
@@ -186,7 +187,7 @@ final class StatusCommand extends FleetCommand {
             fleet.start();
             do {
                 draw(fleet.now());
-                session.scheduler().after(EVERY, () -> ticks.add(true));
+                session.scheduler().after(REFRESH_INTERVAL, () -> ticks.add(true));
             } while (ticks.take());
         }
 
@@ -194,7 +195,7 @@ final class StatusCommand extends FleetCommand {
             Instant now = session.scheduler().now();
             if (redraws) {
                 Consoles.Size size = Consoles.size();
-                PlainOutput.steer(out(), "\u001b[H\u001b[2J");
+                PlainOutput.writeControlSequence(out(), "\u001b[H\u001b[2J");
                 out().print(StatusText.fitting(
                         clusters,
                         failoverLines(clusters),
@@ -203,11 +204,11 @@ final class StatusCommand extends FleetCommand {
                         size.rows() - 1,
                         size.columns()));
             } else {
-                String said = StatusText.withoutTimes(clusters, failoverLines(clusters), now);
-                if (said.equals(last)) {
+                String snapshot = StatusText.withoutTimes(clusters, failoverLines(clusters), now);
+                if (snapshot.equals(last)) {
                     return;
                 }
-                last = said;
+                last = snapshot;
                 out().print(text(clusters, now, Consoles.size().columns()) + (json ? "" : "\n"));
             }
             out().flush();

@@ -16,7 +16,7 @@ import java.util.logging.Logger;
  */
 final class TerminalLog extends Handler {
     /** Holds a strong reference, because an unreferenced logger is garbage-collected and loses its level. */
-    private static final Logger OURS = Logger.getLogger("io.jenkins.plugins.greyrelease");
+    private static final Logger PLUGIN_LOGGER = Logger.getLogger("io.jenkins.plugins.greyrelease");
 
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("HH:mm:ss.SSS").withZone(ZoneId.systemDefault());
@@ -28,12 +28,12 @@ final class TerminalLog extends Handler {
     }
 
     /** Call once at process startup. */
-    static void begin(PrintWriter err, String... args) {
-        OURS.setUseParentHandlers(false);
-        OURS.setLevel(Level.OFF);
+    static void install(PrintWriter err, String... args) {
+        PLUGIN_LOGGER.setUseParentHandlers(false);
+        PLUGIN_LOGGER.setLevel(Level.OFF);
         if (List.of(args).contains("--debug")) {
-            OURS.setLevel(Level.FINE);
-            OURS.addHandler(new TerminalLog(err));
+            PLUGIN_LOGGER.setLevel(Level.FINE);
+            PLUGIN_LOGGER.addHandler(new TerminalLog(err));
         }
     }
 

@@ -29,12 +29,12 @@ import picocli.CommandLine.Model.CommandSpec;
  *
  * @param begin whether to skip the fleet's confirmation prompt
  */
-record TerminalRelease(CommandSpec spec, FleetOptions clusters, CheckOptions check, boolean begin) {
+record TerminalRelease(CommandSpec spec, FleetOptions clusters, CheckOptions check, boolean skipsConfirmation) {
 
     BeginQuestion question(LiveSession session, Consumer<String> log) {
         return new BeginQuestion(
-                BeginQuestion.asks(spec, clusters.confirms(), begin),
-                Consoles.attended() && !check.yes(),
+                BeginQuestion.asks(spec, clusters.requiresConfirmation(), skipsConfirmation),
+                Consoles.isInteractive() && !check.yes(),
                 new BatchCheck(check, System.in, session.person()),
                 log);
     }
@@ -53,7 +53,7 @@ record TerminalRelease(CommandSpec spec, FleetOptions clusters, CheckOptions che
      * @return the exit code
      */
     int run(Map<String, Object> canaryBatch) throws IOException {
-        check.verify(Consoles.attended());
+        check.verify(Consoles.isInteractive());
         return run(ReleaseRequest.of(StepCatalog.CANARY_BATCH, canaryBatch), Optional.empty(), null);
     }
 
@@ -68,20 +68,20 @@ record TerminalRelease(CommandSpec spec, FleetOptions clusters, CheckOptions che
         PrintWriter out = spec.commandLine().getOut();
         PrintWriter err = spec.commandLine().getErr();
         try (LiveSession session = LiveSession.open(clusters, err)) {
-            BatchCheck after = new BatchCheck(check, System.in, session.person());
+            BatchCheck batchCheck = new BatchCheck(check, System.in, session.person());
             String app = request.namespace() + "/" + request.app();
             Optional<LiveReport> page = page(session, app, report);
-            LiveHost host = new LiveHost(session, LiveReport.over(session.rollouts(), page), after, out);
-            ReleaseSpec wanted =
+            LiveHost host = new LiveHost(session, LiveReport.over(session.newEngine(), page), batchCheck, out);
+            ReleaseSpec releaseSpec =
                     SimilarApp.await(session, new AppKey(request.namespace(), request.app()), request.spec(host));
-            if (!question(session, host::log).confirmed(session, wanted)) {
+            if (!question(session, host::log).confirmed(session, releaseSpec)) {
                 err.println("grey: nothing was changed");
                 return ExitCodes.ABORTED;
             }
-            return new ReleaseDriver(host, out, err, ResumeHint.goOn(spec, app))
+            return new ReleaseDriver(host, out, err, ResumeHint.resumeCommand(spec, app))
                     .asPlanned(saved)
                     .reporting(page)
-                    .drive(new ReleaseDriver.Wanted(wanted, request.ifBusy(), "released"), after.any());
+                    .drive(new ReleaseDriver.Wanted(releaseSpec, request.ifBusy(), "released"), batchCheck.hasCheck());
         } catch (InterruptedException e) {
             err.println("grey: stopped before anything was changed");
             return ExitCodes.ABORTED;

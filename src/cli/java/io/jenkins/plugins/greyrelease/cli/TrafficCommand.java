@@ -60,8 +60,8 @@ final class TrafficCommand extends FleetCommand {
 
     @Override
     public Integer call() throws IOException {
-        Matcher which = MAP.matcher(map);
-        if (!which.matches()) {
+        Matcher matcher = MAP.matcher(map);
+        if (!matcher.matches()) {
             throw usageError("'" + map + "' is not NAMESPACE/NAME of a ConfigMap");
         }
         if (serve == null && file == null) {
@@ -79,13 +79,13 @@ final class TrafficCommand extends FleetCommand {
         try (Connections connections =
                 clusters.connect(checked, THREADS, failure -> err().println("grey: " + failure))) {
             FleetMember member = connections.fleet().members().get(0);
-            var place = new RulesFollower.Place(member.cluster(), which.group("namespace"), which.group("name"));
-            follow(place, connections.scheduler(), address);
+            var source = new RulesFollower.Place(member.cluster(), matcher.group("namespace"), matcher.group("name"));
+            follow(source, connections.scheduler(), address);
             return ExitCodes.OK;
         }
     }
 
-    private void follow(RulesFollower.Place place, Scheduler scheduler, Optional<InetSocketAddress> address)
+    private void follow(RulesFollower.Place source, Scheduler scheduler, Optional<InetSocketAddress> address)
             throws IOException {
         try (CtrlC stop = new CtrlC();
                 RulesServer server = address.isPresent() ? new RulesServer(address.get(), scheduler) : null) {
@@ -94,7 +94,7 @@ final class TrafficCommand extends FleetCommand {
                         + server.address().getPort() + "/ has the rules of " + map);
             }
             RulesFollower follower = new RulesFollower(
-                    place,
+                    source,
                     scheduler,
                     new RandomIds(),
                     rules -> {
@@ -104,12 +104,12 @@ final class TrafficCommand extends FleetCommand {
                         if (file != null) {
                             write(rules);
                         }
-                        out().println(map + " in " + place.cluster().name() + " has other rules, or other pods");
+                        out().println(map + " in " + source.cluster().name() + " has other rules, or other pods");
                     },
-                    trouble -> err().println(
-                                    trouble.isEmpty()
+                    error -> err().println(
+                                    error.isEmpty()
                                             ? "the rules are followed again"
-                                            : trouble + "; the last rules hold meanwhile"));
+                                            : error + "; the last rules hold meanwhile"));
             stop.await();
             follower.close();
         }

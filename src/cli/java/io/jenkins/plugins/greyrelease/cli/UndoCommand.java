@@ -25,7 +25,7 @@ record UndoCommand(ReleaseCommand command, String release) {
         try (LiveSession session = LiveSession.open(command.clusters, command.err())) {
             LiveHost host = new LiveHost(
                     session,
-                    session.rollouts(),
+                    session.newEngine(),
                     new BatchCheck(command.check(), System.in, session.person()),
                     command.out());
             ReleaseRun run = SimilarApp.await(session, command.app().key(), request.run(host, false));
@@ -35,7 +35,7 @@ record UndoCommand(ReleaseCommand command, String release) {
                 return unchanged.get().status() == StepOutcome.Status.OPEN ? ExitCodes.OPEN : ExitCodes.BAD_INPUT;
             }
             String resume = ResumeHint.resumeAlone(
-                    command.spec(), command.app().whole(), run.spec().clusters());
+                    command.spec(), command.app().qualifiedName(), run.spec().clusters());
             return new ReleaseDriver(host, command.out(), command.err(), resume).drive(run, "released");
         } catch (InterruptedException e) {
             command.err().println("grey: stopped before anything was changed");

@@ -54,8 +54,9 @@ final class VersionsCommand extends FleetCommand {
             Set<AppKey> known = fleet.apps().stream().map(AppVersions::key).collect(Collectors.toSet());
             if (only.isPresent() && !known.contains(only.get())) {
                 err().println("grey: no cluster" + (fleet.errors().isEmpty() ? "" : " that answers")
-                        + " has deployment " + only.get().words() + SimilarApp.question(only.get(), known));
-                fleet.errors().forEach((cluster, why) -> err().println("grey: " + cluster + " is missing: " + why));
+                        + " has deployment " + only.get().describe() + SimilarApp.suggestion(only.get(), known));
+                fleet.errors()
+                        .forEach((cluster, reason) -> err().println("grey: " + cluster + " is missing: " + reason));
                 return fleet.errors().isEmpty() ? ExitCodes.BAD_INPUT : ExitCodes.OPEN;
             }
             List<AppVersions> apps = fleet.apps().stream()
@@ -72,7 +73,7 @@ final class VersionsCommand extends FleetCommand {
                 if (only.isEmpty()) {
                     out().println(summary(fleet));
                 } else if (apps.isEmpty()) {
-                    out().println(only.get().words() + " is the same in "
+                    out().println(only.get().describe() + " is the same in "
                             + (fleet.errors().isEmpty() ? "all clusters" : "the reachable clusters"));
                 }
             }
@@ -104,8 +105,8 @@ final class VersionsCommand extends FleetCommand {
                     : "; a release is under way in " + String.join(", ", version.releasing());
             rows.add(List.of(
                     app.drifts() ? "!" : " ",
-                    rows.isEmpty() ? app.key().words() : "",
-                    ImageNames.shown(version.images()),
+                    rows.isEmpty() ? app.key().describe() : "",
+                    ImageNames.shortened(version.images()),
                     where + releasing));
         }
         return rows;

@@ -19,7 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class AppNames {
     private final Cluster cluster;
-    private final Map<String, String> known = new ConcurrentHashMap<>();
+    private final Map<String, String> cache = new ConcurrentHashMap<>();
 
     AppNames(Cluster cluster) {
         this.cluster = cluster;
@@ -44,13 +44,13 @@ final class AppNames {
     private CompletableFuture<String> deployment(Pod pod, String name) {
         String namespace = pod.getMetadata().getNamespace();
         String key = namespace + "/" + name;
-        String before = known.get(key);
+        String before = cache.get(key);
         if (before != null) {
             return CompletableFuture.completedFuture(before);
         }
         return cluster.get(Kind.DEPLOYMENT, namespace, name)
                 .thenApply(found -> {
-                    known.put(key, Workloads.app(found));
+                    cache.put(key, Workloads.app(found));
                     return Workloads.app(found);
                 })
                 .exceptionallyCompose(failure -> {

@@ -60,13 +60,13 @@ final class ClusterSender {
     }
 
     void start() {
-        EventsService.Place place = context.place();
+        EventsService.Place options = context.place();
         acquired = false;
         lease = new LeaseKeeper(
                 new LeaseKeeper.Place(
-                        cluster, place.namespace(), destination.objectName(), place.holder(), place.proof()),
-                place.scheduler(),
-                place.ids(),
+                        cluster, options.namespace(), destination.objectName(), options.holder(), options.proof()),
+                options.scheduler(),
+                options.ids(),
                 context.serial());
         lease.acquire(this::leaseChanged, this::leaseFailed).thenRun(() -> acquired = true);
     }
@@ -79,13 +79,13 @@ final class ClusterSender {
     private void leaseChanged() {
         failing = false;
         if (lease.lost()) {
-            otherHolder = lease.other();
+            otherHolder = lease.otherHolder();
             log(otherHolder + " tells of events from now on; this process waits");
             start();
         } else if (acquired) {
             otherHolder = "";
-        } else if (!lease.other().equals(otherHolder)) {
-            otherHolder = lease.other();
+        } else if (!lease.otherHolder().equals(otherHolder)) {
+            otherHolder = lease.otherHolder();
             log(otherHolder + " tells of events; this process waits until it ends");
         }
         reconcile();
@@ -108,7 +108,7 @@ final class ClusterSender {
         boolean sends = acquired && excludesOldProcesses();
         if (sends && gate.isEmpty()) {
             closeFeed();
-            SendGate opened = new SendGate(context.serial(), lease::fresh);
+            SendGate opened = new SendGate(context.serial(), lease::isRecentlyRenewed);
             gate = Optional.of(opened);
             context.log().accept("tells of the pods of " + cluster.name());
             run(PodFeed.resuming(cluster, context, opened, new PositionStore(cluster, destination, context)));
@@ -139,8 +139,8 @@ final class ClusterSender {
      *
      * @param previous the resourceVersion of that position one {@link #OLD_PROCESS_SILENCE} ago
      */
-    private void awaitOldProcess(CompletableFuture<Void> silent, Optional<String> previous) {
-        if (stopped || silent != noOldProcess) {
+    private void awaitOldProcess(CompletableFuture<Void> noActivity, Optional<String> previous) {
+        if (stopped || noActivity != noOldProcess) {
             return;
         }
         new PositionStore(cluster, destination, context)
@@ -148,16 +148,16 @@ final class ClusterSender {
                 .whenComplete((version, failure) -> context.serial().execute(() -> {
                     if (failure != null) {
                         leaseFailed(KubeException.of(cluster.name(), "read the saved position", failure));
-                        context.after(RETRY_INTERVAL, () -> awaitOldProcess(silent, previous));
+                        context.after(RETRY_INTERVAL, () -> awaitOldProcess(noActivity, previous));
                     } else if (version.isEmpty() || version.equals(previous)) {
-                        silent.complete(null);
+                        noActivity.complete(null);
                         reconcile();
                     } else {
                         log("an earlier version of grey events may still be running, and its Lease cannot be read. No"
                                 + " events are sent until ConfigMap " + UpgradeGuard.SHARED_NAME
                                 + " has not changed for " + OLD_PROCESS_SILENCE.toSeconds()
                                 + " seconds. Stop the old process");
-                        context.after(OLD_PROCESS_SILENCE, () -> awaitOldProcess(silent, version));
+                        context.after(OLD_PROCESS_SILENCE, () -> awaitOldProcess(noActivity, version));
                     }
                 }));
     }

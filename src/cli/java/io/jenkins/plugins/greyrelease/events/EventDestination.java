@@ -20,9 +20,9 @@ public record EventDestination(String name) {
      * port and the case of the host.
      */
     public static EventDestination of(URI url) {
-        int usualPort = "https".equals(url.getScheme()) ? 443 : 80;
+        int defaultPort = "https".equals(url.getScheme()) ? 443 : 80;
         String normalized = url.getScheme() + "://" + url.getHost().toLowerCase(Locale.ROOT) + ":"
-                + (url.getPort() < 0 ? usualPort : url.getPort())
+                + (url.getPort() < 0 ? defaultPort : url.getPort())
                 + (url.getRawPath().isEmpty() ? "/" : url.getRawPath())
                 + (url.getRawQuery() == null ? "" : "?" + url.getRawQuery());
         return new EventDestination(Hashes.sha256(normalized).substring(0, HASH_DIGITS));

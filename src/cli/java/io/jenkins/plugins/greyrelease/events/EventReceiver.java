@@ -13,5 +13,5 @@ interface EventReceiver {
      * @return a future that completes when the event is delivered, however long that takes, and fails if delivery has
      *     become permanently impossible
      */
-    CompletableFuture<Void> take(PodEvent event, Executor gate);
+    CompletableFuture<Void> deliver(PodEvent event, Executor gate);
 }

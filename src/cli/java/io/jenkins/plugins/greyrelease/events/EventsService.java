@@ -35,7 +35,7 @@ public final class EventsService {
     private final Fleet fleet;
     private final Map<String, String> networks;
     private final FeedContext context;
-    private final CompletableFuture<Void> broken = new CompletableFuture<>();
+    private final CompletableFuture<Void> fatalError = new CompletableFuture<>();
     private final Map<String, ClusterSender> senders = new LinkedHashMap<>();
     private final List<PodFeed> previews = new ArrayList<>();
     private Optional<UpgradeGuard> guard = Optional.empty();
@@ -61,9 +61,9 @@ public final class EventsService {
                 .filter(each -> each.spec().labels().containsKey(NETWORK))
                 .collect(Collectors.toMap(
                         FleetMember::name, each -> each.spec().labels().get(NETWORK)));
-        SerialExecutor serial = new SerialExecutor(place.scheduler(), broken::completeExceptionally);
+        SerialExecutor serial = new SerialExecutor(place.scheduler(), fatalError::completeExceptionally);
         SharedAddresses addresses = new SharedAddresses(networks, place.scheduler(), serial, this::alarm);
-        this.context = new FeedContext(place, serial, receiver, addresses, log, broken::completeExceptionally);
+        this.context = new FeedContext(place, serial, receiver, addresses, log, fatalError::completeExceptionally);
     }
 
     /** Creates a service that writes a line for each event. */
@@ -88,7 +88,7 @@ public final class EventsService {
     /** Starts the service. The future fails if the service cannot continue, and never completes otherwise. */
     public CompletableFuture<Void> start() {
         context.serial().execute(() -> context.place().destination().ifPresentOrElse(this::serve, this::preview));
-        return broken;
+        return fatalError;
     }
 
     private void serve(EventDestination destination) {
@@ -125,12 +125,12 @@ public final class EventsService {
         }
         context.log()
                 .accept(event.pods().stream()
-                                .map(each -> each.what().key() + " in " + each.cluster())
+                                .map(each -> each.details().key() + " in " + each.cluster())
                                 .collect(Collectors.joining(" and "))
                         + " have the address "
-                        + event.pods().get(0).what().ip());
-        context.receiver().take(event, gate.get()).exceptionally(failure -> {
-            broken.completeExceptionally(failure);
+                        + event.pods().get(0).details().ip());
+        context.receiver().deliver(event, gate.get()).exceptionally(failure -> {
+            fatalError.completeExceptionally(failure);
             return null;
         });
     }

@@ -17,7 +17,7 @@ record FeedContext(
         EventReceiver receiver,
         SharedAddresses addresses,
         Consumer<String> log,
-        Consumer<Throwable> broken) {
+        Consumer<Throwable> onFatalError) {
 
     /** Runs a task on the service's executor after a delay. */
     void after(Duration delay, Runnable task) {

@@ -21,7 +21,7 @@ record PodEvent(String id, String cluster, Kind kind, Instant at, List<Pod> pods
     private static final String TYPE = "io.jenkins.plugins.greyrelease.pod.";
 
     /** A pod and its cluster. Pods in different clusters may have the same address. */
-    record Pod(String cluster, RunningPod what) {}
+    record Pod(String cluster, RunningPod details) {}
 
     /** The event types. */
     enum Kind {
@@ -57,12 +57,12 @@ record PodEvent(String id, String cluster, Kind kind, Instant at, List<Pod> pods
                 .put("type", TYPE + kind.name().toLowerCase(Locale.ROOT).replace('_', '-'))
                 .put("time", at.truncatedTo(ChronoUnit.MILLIS).toString());
         if (!pods.isEmpty()) {
-            event.put("subject", pods.get(0).what().key());
+            event.put("subject", pods.get(0).details().key());
         }
         event.put("datacontenttype", "application/json");
         ObjectNode data = event.putObject("data");
         if (kind == Kind.ADDRESS_SHARED) {
-            data.put("ip", pods.get(0).what().ip());
+            data.put("ip", pods.get(0).details().ip());
             pods.forEach(each -> write(data.withArray("pods").addObject(), each));
         } else if (pods.isEmpty()) {
             data.put("cluster", cluster);
@@ -81,13 +81,13 @@ record PodEvent(String id, String cluster, Kind kind, Instant at, List<Pod> pods
     }
 
     private static void write(ObjectNode data, Pod pod) {
-        RunningPod what = pod.what();
+        RunningPod details = pod.details();
         data.put("cluster", pod.cluster())
-                .put("namespace", what.namespace())
-                .put("pod", what.name())
-                .put("app", what.app())
-                .put("image", what.image())
-                .put("ip", what.ip())
-                .put("node", what.node());
+                .put("namespace", details.namespace())
+                .put("pod", details.name())
+                .put("app", details.app())
+                .put("image", details.image())
+                .put("ip", details.ip())
+                .put("node", details.node());
     }
 }

@@ -159,7 +159,7 @@ final class PodFeed implements AutoCloseable {
                     PodEvent.Kind.MISSED,
                     context.now(),
                     List.of());
-            queue("", () -> receiver.take(event, gate));
+            queue("", () -> receiver.deliver(event, gate));
         }
         Set<String> alive = new HashSet<>();
         now.items().stream()
@@ -184,21 +184,21 @@ final class PodFeed implements AutoCloseable {
     }
 
     private void listen() {
-        int mine = ++connection;
-        watch = cluster.watch(Kind.POD, null, Selector.EVERYTHING, receivedVersion, new Listener(mine));
+        int generation = ++connection;
+        watch = cluster.watch(Kind.POD, null, Selector.EVERYTHING, receivedVersion, new Listener(generation));
     }
 
     /** Receives the events of one watch, and ignores them once that watch is replaced. */
     private final class Listener implements WatchListener<Pod> {
-        private final int mine;
+        private final int generation;
 
-        Listener(int mine) {
-            this.mine = mine;
+        Listener(int generation) {
+            this.generation = generation;
         }
 
         private void ifCurrent(Runnable task) {
             context.serial().execute(() -> {
-                if (!closed && mine == connection) {
+                if (!closed && generation == connection) {
                     task.run();
                 }
             });
@@ -267,7 +267,7 @@ final class PodFeed implements AutoCloseable {
             }
             sending = false;
             if (failure != null) {
-                context.broken().accept(failure);
+                context.onFatalError().accept(failure);
                 return;
             }
             if (!step.version().isEmpty()) {
@@ -297,13 +297,13 @@ final class PodFeed implements AutoCloseable {
                     ? CompletableFuture.completedFuture(null)
                     : describe(pod).thenCompose(this::ended);
         }
-        boolean moved = before != null
+        boolean addressChanged = before != null
                 && RunningPod.runs(pod)
                 && !before.ip().equals(pod.getStatus().getPodIP());
-        if (before != null && (terminating || moved || !RunningPod.hasAddress(pod))) {
+        if (before != null && (terminating || addressChanged || !RunningPod.hasAddress(pod))) {
             context.addresses().left(cluster.name(), before);
         }
-        if (!RunningPod.runs(pod) || before != null && !moved) {
+        if (!RunningPod.runs(pod) || before != null && !addressChanged) {
             return CompletableFuture.completedFuture(null);
         }
         return describe(pod).thenCompose(now -> {
@@ -316,13 +316,13 @@ final class PodFeed implements AutoCloseable {
 
     /** The pod is recorded only after the delivery, because the position may be saved in between. */
     private CompletableFuture<Void> started(RunningPod pod, EventReceiver target) {
-        return target.take(PodEvent.started(cluster.name(), pod, context.now()), gate)
+        return target.deliver(PodEvent.started(cluster.name(), pod, context.now()), gate)
                 .thenRunAsync(() -> running.put(pod.uid(), pod), context.serial());
     }
 
     private CompletableFuture<Void> ended(RunningPod pod) {
         context.addresses().left(cluster.name(), pod);
-        return receiver.take(PodEvent.ended(cluster.name(), pod, context.now()), gate)
+        return receiver.deliver(PodEvent.ended(cluster.name(), pod, context.now()), gate)
                 .thenRunAsync(() -> running.remove(pod.uid()), context.serial());
     }
 

@@ -54,15 +54,15 @@ final class PositionStore {
 
     /** Returns whether the position was saved. Logs a failure and never fails. */
     CompletableFuture<Boolean> save(ResumePoint point) {
-        ConfigMap wanted = point.write(stored.orElseGet(() -> new ConfigMapBuilder()
+        ConfigMap desired = point.write(stored.orElseGet(() -> new ConfigMapBuilder()
                 .withNewMetadata()
                 .withName(name)
                 .withNamespace(context.place().namespace())
                 .endMetadata()
                 .build()));
         CompletableFuture<ConfigMap> written = stored.isEmpty()
-                ? cluster.create(Kind.CONFIG_MAP, wanted, WriteOptions.FOR_REAL)
-                : cluster.update(Kind.CONFIG_MAP, stored.get(), wanted, WriteOptions.FOR_REAL);
+                ? cluster.create(Kind.CONFIG_MAP, desired, WriteOptions.FOR_REAL)
+                : cluster.update(Kind.CONFIG_MAP, stored.get(), desired, WriteOptions.FOR_REAL);
         return written.thenApplyAsync(
                         saved -> {
                             stored = Optional.of(saved);
@@ -70,7 +70,8 @@ final class PositionStore {
                         },
                         context.serial())
                 .exceptionallyCompose(failure -> {
-                    context.log().accept(Causes.words(failure) + ". If this process ends now, events are told again");
+                    context.log()
+                            .accept(Causes.describe(failure) + ". If this process ends now, events are told again");
                     // If the reload fails too, the next save logs its own failure and reloads again.
                     return reload().handle((found, unreachable) -> false);
                 });

@@ -29,7 +29,7 @@ record ResumePoint(String version, Optional<List<RunningPod>> pods, boolean anno
     private static final String VERSION = "resourceVersion";
     private static final String PODS = "pods.json.gz";
     /** A ConfigMap is limited to 1 MiB. */
-    private static final int LONGEST = 1_000_000;
+    private static final int MAX_PACKED_BYTES = 1_000_000;
 
     /** Returns the same position for a receiver that may not have been sent its pods. */
     ResumePoint unannounced() {
@@ -63,7 +63,7 @@ record ResumePoint(String version, Optional<List<RunningPod>> pods, boolean anno
         return new ConfigMapBuilder(before)
                 .withData(Map.of(VERSION, version, ANNOUNCED, String.valueOf(announced)))
                 .withBinaryData(pods.map(ResumePoint::packed)
-                        .filter(packed -> packed.length <= LONGEST)
+                        .filter(packed -> packed.length <= MAX_PACKED_BYTES)
                         .map(packed -> Map.of(PODS, Base64.getEncoder().encodeToString(packed)))
                         .orElse(Map.of()))
                 .build();

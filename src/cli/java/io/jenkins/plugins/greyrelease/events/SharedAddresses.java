@@ -17,14 +17,14 @@ import java.util.function.Consumer;
  * service's executor.
  */
 final class SharedAddresses {
-    static final Duration LONG_ENOUGH = Duration.ofSeconds(30);
+    static final Duration CONFLICT_DELAY = Duration.ofSeconds(30);
 
     private final Map<String, String> networks;
     private final Scheduler scheduler;
     private final Executor serial;
     private final Consumer<PodEvent> alarm;
     /** Keyed by network and address, then by pod UID. */
-    private final Map<String, Map<String, Pod>> users = new HashMap<>();
+    private final Map<String, Map<String, Pod>> podsByAddress = new HashMap<>();
 
     /**
      * @param networks the network name of each cluster; a cluster without an entry has its own network
@@ -42,36 +42,37 @@ final class SharedAddresses {
         if (!pod.own()) {
             return;
         }
-        Map<String, Pod> here = users.computeIfAbsent(place(cluster, pod), none -> new TreeMap<>());
-        here.put(pod.uid(), new Pod(cluster, pod));
-        if (here.size() > 1) {
-            scheduler.after(LONG_ENOUGH, () -> serial.execute(() -> look(cluster, pod)));
+        Map<String, Pod> holders = podsByAddress.computeIfAbsent(addressKey(cluster, pod), none -> new TreeMap<>());
+        holders.put(pod.uid(), new Pod(cluster, pod));
+        if (holders.size() > 1) {
+            scheduler.after(CONFLICT_DELAY, () -> serial.execute(() -> checkConflict(cluster, pod)));
         }
     }
 
     /** Releases the address of a pod that has ended or is terminating. */
     void left(String cluster, RunningPod pod) {
-        users.computeIfPresent(place(cluster, pod), (place, here) -> {
-            here.remove(pod.uid());
-            return here.isEmpty() ? null : here;
+        podsByAddress.computeIfPresent(addressKey(cluster, pod), (key, holders) -> {
+            holders.remove(pod.uid());
+            return holders.isEmpty() ? null : holders;
         });
     }
 
     /** Drops the addresses of a cluster that is no longer watched. */
     void forget(String cluster) {
-        users.values()
-                .forEach(here -> here.values().removeIf(pod -> pod.cluster().equals(cluster)));
-        users.values().removeIf(Map::isEmpty);
+        podsByAddress.values().forEach(holders -> holders.values()
+                .removeIf(pod -> pod.cluster().equals(cluster)));
+        podsByAddress.values().removeIf(Map::isEmpty);
     }
 
-    private void look(String cluster, RunningPod pod) {
-        Map<String, Pod> here = users.getOrDefault(place(cluster, pod), Map.of());
-        if (here.size() > 1 && here.containsKey(pod.uid())) {
-            List<Pod> pods = here.values().stream()
-                    .sorted(Comparator.comparing((Pod each) -> each.what().uid().equals(pod.uid()) ? 0 : 1))
+    private void checkConflict(String cluster, RunningPod pod) {
+        Map<String, Pod> holders = podsByAddress.getOrDefault(addressKey(cluster, pod), Map.of());
+        if (holders.size() > 1 && holders.containsKey(pod.uid())) {
+            List<Pod> pods = holders.values().stream()
+                    .sorted(Comparator.comparing(
+                            (Pod each) -> each.details().uid().equals(pod.uid()) ? 0 : 1))
                     .toList();
             alarm.accept(new PodEvent(
-                    String.join("+", here.keySet()) + "/address-shared/" + pod.ip(),
+                    String.join("+", holders.keySet()) + "/address-shared/" + pod.ip(),
                     cluster,
                     PodEvent.Kind.ADDRESS_SHARED,
                     scheduler.now(),
@@ -79,7 +80,7 @@ final class SharedAddresses {
         }
     }
 
-    private String place(String cluster, RunningPod pod) {
+    private String addressKey(String cluster, RunningPod pod) {
         // Cluster and network names cannot contain a space.
         return networks.getOrDefault(cluster, "cluster " + cluster) + " " + pod.ip();
     }

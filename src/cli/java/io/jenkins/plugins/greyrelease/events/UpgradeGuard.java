@@ -75,12 +75,12 @@ final class UpgradeGuard {
     }
 
     private void leaseChanged() {
-        if (lease.fresh()) {
+        if (lease.isRecentlyRenewed()) {
             become(State.CLEAR);
-        } else if (lease.lost() || state != State.CLEAR && !lease.other().isEmpty()) {
+        } else if (lease.lost() || state != State.CLEAR && !lease.otherHolder().isEmpty()) {
             if (state != State.BLOCKED) {
                 context.log()
-                        .accept(lease.other() + " runs an earlier version of grey events and may serve the same"
+                        .accept(lease.otherHolder() + " runs an earlier version of grey events and may serve the same"
                                 + " receiver. This process sends no events until that one is stopped");
             }
             become(State.BLOCKED);

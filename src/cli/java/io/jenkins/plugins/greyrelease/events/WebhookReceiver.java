@@ -25,15 +25,15 @@ import java.util.stream.Stream;
  * event is skipped only if the receiver rejects it, because a retry would never succeed. Thread-safe.
  */
 final class WebhookReceiver implements EventReceiver {
-    private static final Duration FIRST = Duration.ofSeconds(1);
-    private static final Duration LONGEST = Duration.ofMinutes(1);
+    private static final Duration MIN_BACKOFF = Duration.ofSeconds(1);
+    private static final Duration MAX_BACKOFF = Duration.ofMinutes(1);
     /**
      * Other statuses, such as 405 and 415, indicate a wrong URL or proxy. Treating them as rejections would drop every
      * event.
      */
     private static final Set<Integer> REJECTIONS = Set.of(400, 409, 422);
     /** Shorter parts of a URL, such as {@code pods}, are ordinary words in an error message. */
-    private static final int SHORTEST_SECRET = 8;
+    private static final int MIN_SECRET_LENGTH = 8;
 
     private final URI url;
     private final ServiceLogin login;
@@ -55,36 +55,36 @@ final class WebhookReceiver implements EventReceiver {
     }
 
     @Override
-    public CompletableFuture<Void> take(PodEvent event, Executor gate) {
-        CompletableFuture<Void> taken = new CompletableFuture<>();
-        gate.execute(() -> send(event, gate, new Backoff(ids, FIRST, LONGEST), taken));
-        return taken;
+    public CompletableFuture<Void> deliver(PodEvent event, Executor gate) {
+        CompletableFuture<Void> delivered = new CompletableFuture<>();
+        gate.execute(() -> send(event, gate, new Backoff(ids, MIN_BACKOFF, MAX_BACKOFF), delivered));
+        return delivered;
     }
 
-    private void send(PodEvent event, Executor gate, Backoff backoff, CompletableFuture<Void> taken) {
+    private void send(PodEvent event, Executor gate, Backoff backoff, CompletableFuture<Void> delivered) {
         HttpRequest.Builder request = HttpRequest.newBuilder(url)
                 .header("Content-Type", "application/cloudevents+json; charset=UTF-8")
                 .POST(BodyPublishers.ofByteArray(event.body()));
         login.header().ifPresent(value -> request.header("Authorization", value));
-        caller.send("send event " + event.id(), request.build()).whenComplete((answer, failure) -> {
+        caller.send("send event " + event.id(), request.build()).whenComplete((response, failure) -> {
             if (failure == null) {
-                taken.complete(null);
-            } else if (refused(failure)) {
+                delivered.complete(null);
+            } else if (isRejection(failure)) {
                 log.accept(redaction.apply(HttpFailure.words(failure)) + ". This event is left out");
-                taken.complete(null);
+                delivered.complete(null);
             } else {
                 if (backoff.failures() == 0) {
                     log.accept(redaction.apply(HttpFailure.words(failure)) + ". Events wait until it takes them");
                 }
-                scheduler.after(backoff.next(), () -> gate.execute(() -> send(event, gate, backoff, taken)));
+                scheduler.after(backoff.next(), () -> gate.execute(() -> send(event, gate, backoff, delivered)));
             }
         });
     }
 
     /** Whether the receiver rejected this particular event. Any other failure delays all events. */
-    private static boolean refused(Throwable failure) {
+    private static boolean isRejection(Throwable failure) {
         return HttpFailure.in(failure)
-                .filter(why -> REJECTIONS.contains(why.status()))
+                .filter(error -> REJECTIONS.contains(error.status()))
                 .isPresent();
     }
 
@@ -92,7 +92,7 @@ final class WebhookReceiver implements EventReceiver {
     private static List<String> partsOf(URI url) {
         String query = Objects.toString(url.getQuery(), "");
         return Stream.concat(Stream.of(url.getPath(), query), Stream.of((url.getPath() + "/" + query).split("[/&=]")))
-                .filter(part -> part.length() >= SHORTEST_SECRET)
+                .filter(part -> part.length() >= MIN_SECRET_LENGTH)
                 .toList();
     }
 }

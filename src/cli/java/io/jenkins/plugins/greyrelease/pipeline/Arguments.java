@@ -77,8 +77,8 @@ record Arguments(Map<String, Object> named, StepBody body, List<String> unknown)
 
     private static StepBody takeBody(CallSpec spec, List<Object> rest, List<String> problems) {
         boolean last = !rest.isEmpty() && rest.get(rest.size() - 1) instanceof StepBody;
-        boolean meant = last && (spec.block() != Block.NONE || !takesBodyAsSole(spec));
-        if (!meant) {
+        boolean isBlock = last && (spec.block() != Block.NONE || !takesBodyAsSole(spec));
+        if (!isBlock) {
             if (spec.block() == Block.REQUIRED) {
                 problems.add("needs a block { … }");
             }
@@ -128,7 +128,7 @@ record Arguments(Map<String, Object> named, StepBody body, List<String> unknown)
             if (param == null && !spec.open()) {
                 problems.add(spec.unknownParameter(name));
             } else if (value != null) {
-                checked.put(name, param == null ? value : fit(param, value, problems));
+                checked.put(name, param == null ? value : coerce(param, value, problems));
             } else if (RollbackArgs.isRelease(spec.name(), name)) {
                 checked.put(name, "");
             }
@@ -139,7 +139,7 @@ record Arguments(Map<String, Object> named, StepBody body, List<String> unknown)
         return checked;
     }
 
-    private static Object fit(Param param, Object given, List<String> problems) {
+    private static Object coerce(Param param, Object given, List<String> problems) {
         Object value = assumed(param.type(), given);
         if (param.type() == Type.INTEGER && isWholeNumber(value)) {
             return new BigInteger(value.toString()).longValue();
@@ -156,21 +156,23 @@ record Arguments(Map<String, Object> named, StepBody body, List<String> unknown)
                     case ANY -> true;
                 };
         if (!fits) {
-            problems.add("parameter '" + param.name() + "' must be " + GroovyValues.article(param.type()) + ", got "
-                    + GroovyValues.shown(value));
+            problems.add("parameter '" + param.name() + "' must be " + GroovyValues.typeName(param.type()) + ", got "
+                    + GroovyValues.describe(value));
         }
         return param.type() == Type.BOOLEAN && value instanceof String word ? Boolean.valueOf(word) : value;
     }
 
     /** Converts an unknown value, which a step of another plugin returned, to the expected type. */
-    private static Object assumed(Type wanted, Object value) {
-        if (wanted == Type.STRING && value instanceof Map<?, ?> description && description.containsKey(Symbols.KIND)) {
+    private static Object assumed(Type expected, Object value) {
+        if (expected == Type.STRING
+                && value instanceof Map<?, ?> description
+                && description.containsKey(Symbols.KIND)) {
             return String.valueOf(description.get(Symbols.KIND));
         }
         if (!(value instanceof AssumedValue)) {
             return value;
         }
-        return switch (wanted) {
+        return switch (expected) {
             case STRING -> value.toString();
             case INTEGER, NUMBER -> 1L;
             case BOOLEAN -> true;

@@ -40,14 +40,14 @@ final class AssumedAnswers implements AssumedValues {
 
     /** Marks a value as derived from an assumed answer. A boolean counts as a decision immediately. */
     Object from(Assumption origin, Object value) {
-        if (value instanceof Boolean yes) {
-            return decides(origin, yes);
+        if (value instanceof Boolean condition) {
+            return decides(origin, condition);
         }
-        Object own = own(value);
-        if (own != null) {
-            origins.put(own, origin);
+        Object copy = withOwnIdentity(value);
+        if (copy != null) {
+            origins.put(copy, origin);
         }
-        return own;
+        return copy;
     }
 
     @Override
@@ -70,7 +70,7 @@ final class AssumedAnswers implements AssumedValues {
     @SuppressFBWarnings(
             value = {"DM_NUMBER_CTOR", "DM_STRING_CTOR"},
             justification = "Each answer needs its own identity")
-    private static Object own(Object value) {
+    private static Object withOwnIdentity(Object value) {
         if (value instanceof String text) {
             return new String(text);
         }
@@ -82,8 +82,8 @@ final class AssumedAnswers implements AssumedValues {
         if (value instanceof GString text) {
             return origin(Arrays.asList(text.getValues()));
         }
-        if (value instanceof Collection<?> several && !origins.containsKey(value) && several.size() < 20) {
-            return several.stream().flatMap(each -> origin(each).stream()).findFirst();
+        if (value instanceof Collection<?> collection && !origins.containsKey(value) && collection.size() < 20) {
+            return collection.stream().flatMap(each -> origin(each).stream()).findFirst();
         }
         return Optional.ofNullable(origins.get(value));
     }
@@ -96,11 +96,11 @@ final class AssumedAnswers implements AssumedValues {
     }
 
     /** Records that the answer affects control flow. Returns the condition, negated if the answer is overridden. */
-    boolean decides(Assumption answer, boolean yes) {
+    boolean decides(Assumption answer, boolean condition) {
         if (decisive.add(answer)) {
             decided.accept(answer);
         }
-        return contrary.containsKey(answer.key()) != yes;
+        return contrary.containsKey(answer.key()) != condition;
     }
 
     /**

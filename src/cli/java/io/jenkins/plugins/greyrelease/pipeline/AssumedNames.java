@@ -44,7 +44,7 @@ final class AssumedNames {
      */
     Optional<Object> value(String name) {
         boolean step = engine.steps().find(name).isPresent();
-        return declared.contains(name) || step || meant(name).isPresent()
+        return declared.contains(name) || step || suggestion(name).isPresent()
                 ? Optional.empty()
                 : Optional.of(values.computeIfAbsent(name, this::assume));
     }
@@ -52,7 +52,7 @@ final class AssumedNames {
     /**
      * Returns the known name that this name probably misspells. {@code TAG} and {@code tag} count as different names.
      */
-    Optional<String> meant(String name) {
+    Optional<String> suggestion(String name) {
         List<String> known = new ArrayList<>(engine.env().keySet());
         known.addAll(declared);
         known.removeIf(other -> isUpper(other) != isUpper(name));
@@ -64,7 +64,7 @@ final class AssumedNames {
         List<String> known = new ArrayList<>(engine.steps().names());
         known.addAll(declared);
         // Outside quotes, ${x} calls a method named $.
-        return name.equals("$") || StepTypos.meant(name, known).isPresent();
+        return name.equals("$") || StepTypos.suggestion(name, known).isPresent();
     }
 
     private static boolean isUpper(String name) {
@@ -78,11 +78,11 @@ final class AssumedNames {
      * @param object {@code env} or {@code params}
      */
     Object unset(String object, String name) {
-        if (!engine.steps().assumes() || meant(name).isPresent()) {
+        if (!engine.steps().assumes() || suggestion(name).isPresent()) {
             return null;
         }
         Assumption set = new Assumption("", "variable", object + "." + name, engine.top(), StepAnswer.ASSUMED);
-        if (!engine.unset(set)) {
+        if (!engine.isAssumedSet(set)) {
             return null;
         }
         Assumption value = new Assumption("", "value of variable", set.text(), engine.top(), StepAnswer.ASSUMED);
@@ -105,8 +105,8 @@ final class AssumedNames {
         if (name.equals(BRANCH)) {
             // The variable implies a multibranch job. Store it so that conditions see the same branch.
             engine.build().variables().put(name, MAIN);
-            String words = "assumed: BRANCH_NAME is '" + MAIN + "'; 'environment' in rehearsal.yaml says otherwise";
-            return engine.assumedAnswers().from(engine.assumed("variable", name, words), MAIN);
+            String message = "assumed: BRANCH_NAME is '" + MAIN + "'; 'environment' in rehearsal.yaml says otherwise";
+            return engine.assumedAnswers().from(engine.assumed("variable", name, message), MAIN);
         }
         Assumption origin = engine.assumed(
                 "variable",

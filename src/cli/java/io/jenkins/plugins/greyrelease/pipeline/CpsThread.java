@@ -24,7 +24,7 @@ import java.util.function.Consumer;
  */
 final class CpsThread implements BodyRun {
 
-    static final String LET_GO = "let go without waiting for its end";
+    static final String ABANDONED_MESSAGE = "let go without waiting for its end";
 
     private final PipelineEngine engine;
     private final Optional<StepRun> parent;
@@ -35,7 +35,7 @@ final class CpsThread implements BodyRun {
     private StepRun step;
     private Interruption pending;
     private AssumptionTally tally = AssumptionTally.NONE;
-    private boolean over;
+    private boolean ended;
     private boolean stepFailed;
 
     /**
@@ -73,7 +73,7 @@ final class CpsThread implements BodyRun {
      */
     void start(Callable<Object> code) {
         engine.scheduler().execute(() -> {
-            if (over) {
+            if (ended) {
                 return;
             }
             if (pending != null) {
@@ -86,7 +86,7 @@ final class CpsThread implements BodyRun {
                 program = new Continuable(
                         call.asBlock(),
                         Envs.empty(new PipelineInvoker(engine.assumedAnswers(), engine.build()::isAssumedText)));
-                slice(new Outcome(null, null));
+                runUntilNextStep(new Outcome(null, null));
             } catch (Exception | Error e) {
                 end(null, e);
             }
@@ -97,11 +97,11 @@ final class CpsThread implements BodyRun {
     void resume(Outcome outcome) {
         step = null;
         stepFailed |= outcome.isFailure();
-        engine.scheduler().execute(() -> slice(outcome));
+        engine.scheduler().execute(() -> runUntilNextStep(outcome));
     }
 
-    private void slice(Outcome outcome) {
-        if (over) {
+    private void runUntilNextStep(Outcome outcome) {
+        if (ended) {
             return;
         }
         Safepoints.reset();
@@ -116,7 +116,7 @@ final class CpsThread implements BodyRun {
             end(reached.getNormal(), reached.getAbnormal());
         } else {
             step = new StepRun(engine, this, (StepCall) reached.getNormal(), position());
-            step.begin(pending);
+            step.start(pending);
         }
     }
 
@@ -149,31 +149,31 @@ final class CpsThread implements BodyRun {
     }
 
     @Override
-    public void cancel(Interruption why) {
-        if (over) {
+    public void cancel(Interruption interruption) {
+        if (ended) {
             return;
         }
         if (step == null) {
-            pending = why;
+            pending = interruption;
         } else {
-            step.stop(why);
+            step.stop(interruption);
         }
     }
 
     @Override
     public void kill() {
-        if (over) {
+        if (ended) {
             return;
         }
-        over = true;
+        ended = true;
         if (step != null) {
             step.kill();
         }
-        item.ifPresent(i -> engine.listener().stepEnded(i, StepStatus.ABORTED, LET_GO));
+        item.ifPresent(i -> engine.listener().stepEnded(i, StepStatus.ABORTED, ABANDONED_MESSAGE));
     }
 
     private void end(Object value, Throwable failure) {
-        over = true;
+        ended = true;
         whenDone.accept(new BodyResult(value, Optional.ofNullable(failure), tally));
     }
 }

@@ -29,13 +29,13 @@ final class Globals extends Binding {
                 Symbols.KIND,
                 "scm",
                 "userRemoteConfigs",
-                List.of(Map.of("url", address(variables), "name", "origin", "refspec", "", "credentialsId", "")),
+                List.of(Map.of("url", repositoryUrl(variables), "name", "origin", "refspec", "", "credentialsId", "")),
                 "branches",
                 List.of(Map.of("name", "*/" + branch)));
     }
 
     /** The URL of the job's repository. {@code environment} in rehearsal.yaml can override it. */
-    static String address(Map<String, String> variables) {
+    static String repositoryUrl(Map<String, String> variables) {
         return variables.getOrDefault(
                 "GIT_URL", "https://git.invalid/" + variables.getOrDefault("JOB_BASE_NAME", "repository") + ".git");
     }

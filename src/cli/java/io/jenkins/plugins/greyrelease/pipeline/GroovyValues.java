@@ -13,7 +13,7 @@ import java.util.function.Function;
 /** Converts Groovy values for steps and for messages. */
 final class GroovyValues {
 
-    private static final int LONGEST = 60;
+    private static final int MAX_LENGTH = 60;
 
     private GroovyValues() {}
 
@@ -32,16 +32,16 @@ final class GroovyValues {
             map.forEach((k, v) -> copy.put(String.valueOf(k), plain(v, bodies)));
             return copy;
         }
-        if (value instanceof Iterable<?> many) {
+        if (value instanceof Iterable<?> iterable) {
             List<Object> copy = new ArrayList<>();
-            many.forEach(v -> copy.add(plain(v, bodies)));
+            iterable.forEach(v -> copy.add(plain(v, bodies)));
             return copy;
         }
         return value instanceof Object[] array ? plain(List.of(array), bodies) : value;
     }
 
     /** Formats a value for a message: shortened, and quoted if it is a string. */
-    static String shown(Object value) {
+    static String describe(Object value) {
         String text = value instanceof StepBody ? "a block" : String.valueOf(value);
         String oneLine = oneLine(text);
         return value instanceof String ? "'" + oneLine + "'" : oneLine;
@@ -50,12 +50,12 @@ final class GroovyValues {
     /** Returns the first line, truncated. */
     static String oneLine(String text) {
         String line = text.strip().lines().findFirst().orElse("");
-        boolean cut = line.length() > LONGEST || !line.equals(text.strip());
-        return cut ? line.substring(0, Math.min(line.length(), LONGEST)) + "…" : line;
+        boolean cut = line.length() > MAX_LENGTH || !line.equals(text.strip());
+        return cut ? line.substring(0, Math.min(line.length(), MAX_LENGTH)) + "…" : line;
     }
 
     /** The name of a type in messages. */
-    static String article(Type type) {
+    static String typeName(Type type) {
         return switch (type) {
             case STRING -> "a string";
             case INTEGER -> "a whole number";

@@ -8,7 +8,7 @@ import java.time.Duration;
 final class InstantGuard {
 
     /** More steps than any reasonable run executes at one virtual instant. */
-    static final int MOST = 20_000;
+    static final int MAX_STEPS = 20_000;
 
     private Duration moment = Duration.ZERO;
     private int steps;
@@ -17,8 +17,8 @@ final class InstantGuard {
     void step(Duration now, Position at) {
         steps = now.equals(moment) ? steps + 1 : 1;
         moment = now;
-        if (steps > MOST) {
-            throw new UsageError(at, MOST + " steps ran without any time passing: this loop would never end");
+        if (steps > MAX_STEPS) {
+            throw new UsageError(at, MAX_STEPS + " steps ran without any time passing: this loop would never end");
         }
     }
 }

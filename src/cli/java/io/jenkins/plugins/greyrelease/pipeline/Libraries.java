@@ -28,7 +28,7 @@ final class Libraries {
 
     private static final String SUFFIX = ".groovy";
 
-    private final Map<String, Path> folders;
+    private final Map<String, Path> directories;
     private final PipelineCompiler compiler;
     private final boolean assumes;
     private final Set<String> loaded = new TreeSet<>();
@@ -36,8 +36,8 @@ final class Libraries {
     private final Map<String, Class<? extends Script>> variables = new TreeMap<>();
 
     /** @param assumes whether a library may be missing */
-    Libraries(Map<String, Path> folders, PipelineCompiler compiler, boolean assumes) {
-        this.folders = new TreeMap<>(folders);
+    Libraries(Map<String, Path> directories, PipelineCompiler compiler, boolean assumes) {
+        this.directories = new TreeMap<>(directories);
         this.compiler = compiler;
         this.assumes = assumes;
     }
@@ -45,7 +45,7 @@ final class Libraries {
     /** The globals that the configured libraries define, whether or not they are loaded. */
     Set<String> names() {
         Set<String> names = new TreeSet<>();
-        folders.values().forEach(folder -> files(folder).forEach(file -> names.add(nameOf(file))));
+        directories.values().forEach(directory -> files(directory).forEach(file -> names.add(nameOf(file))));
         return names;
     }
 
@@ -71,26 +71,26 @@ final class Libraries {
      */
     Optional<Path> use(String identifier) {
         String name = name(identifier);
-        Path folder = folders.get(name);
-        if (folder == null || !Files.isDirectory(folder)) {
-            String meant = ProcessNames.hint(name, folders.keySet());
-            if (assumes && meant.isEmpty()) {
+        Path directory = directories.get(name);
+        if (directory == null || !Files.isDirectory(directory)) {
+            String hint = ProcessNames.hint(name, directories.keySet());
+            if (assumes && hint.isEmpty()) {
                 missing.add(name);
                 return Optional.empty();
             }
-            throw new StepFailure("no folder is known for the shared library '" + name + "'" + meant
+            throw new StepFailure("no folder is known for the shared library '" + name + "'" + hint
                     + "; name one: --library " + name + "=FOLDER");
         }
         if (loaded.add(name)) {
-            compiler.addSources(folder.resolve("src"), name + "/src");
+            compiler.addSources(directory.resolve("src"), name + "/src");
         }
-        return Optional.of(folder);
+        return Optional.of(directory);
     }
 
     /** Loads the classes and globals of a library, if it is available. */
     void load(String identifier) {
         String name = name(identifier);
-        use(identifier).ifPresent(folder -> files(folder)
+        use(identifier).ifPresent(directory -> files(directory)
                 .forEach(file -> variables.computeIfAbsent(
                         nameOf(file), v -> compiler.compile(read(file), name + "/vars/" + file.getFileName()))));
     }
@@ -112,8 +112,8 @@ final class Libraries {
     Optional<String> resource(String path) {
         return loaded.stream()
                 .map(name ->
-                        folders.get(name).resolve("resources").resolve(path).normalize())
-                .filter(file -> loaded.stream().anyMatch(name -> file.startsWith(folders.get(name))))
+                        directories.get(name).resolve("resources").resolve(path).normalize())
+                .filter(file -> loaded.stream().anyMatch(name -> file.startsWith(directories.get(name))))
                 .filter(Files::isRegularFile)
                 .findFirst()
                 .map(Libraries::read);
@@ -128,8 +128,8 @@ final class Libraries {
         return name.substring(0, name.length() - SUFFIX.length());
     }
 
-    private static List<Path> files(Path folder) {
-        Path vars = folder.resolve("vars");
+    private static List<Path> files(Path directory) {
+        Path vars = directory.resolve("vars");
         if (!Files.isDirectory(vars)) {
             return List.of();
         }

@@ -54,7 +54,7 @@ final class PipelineEngine implements PipelineRun {
 
     PipelineEngine(String name, StepRegistry steps, PipelineOptions options, PipelineCompiler compiler) {
         this.name = name;
-        this.steps = CodeSteps.addTo(named(steps, options), this);
+        this.steps = CodeSteps.addTo(withAnsweredSteps(steps, options), this);
         this.options = options;
         this.compiler = compiler;
         this.libraries = new Libraries(options.libraries(), compiler, steps.assumes());
@@ -63,7 +63,7 @@ final class PipelineEngine implements PipelineRun {
     }
 
     /** Adds every step for which an answer is configured, whatever its name. */
-    private static StepRegistry named(StepRegistry steps, PipelineOptions options) {
+    private static StepRegistry withAnsweredSteps(StepRegistry steps, PipelineOptions options) {
         StepHandler[] answered = options.answers().steps().stream()
                 .filter(step -> steps.find(step).isEmpty())
                 .flatMap(step -> steps.findOrAssume(step).stream())
@@ -71,9 +71,9 @@ final class PipelineEngine implements PipelineRun {
         return steps.with(answered);
     }
 
-    void start(Scheduler on, PipelineListener told, Class<? extends Script> type) {
-        scheduler = on;
-        listener = told;
+    void start(Scheduler runScheduler, PipelineListener runListener, Class<? extends Script> type) {
+        scheduler = runScheduler;
+        listener = runListener;
         build.variables().putAll(Globals.variables(name, build));
         build.variables().putAll(options.environment());
         options.parameters().forEach(build::defaultParameter);
@@ -109,15 +109,15 @@ final class PipelineEngine implements PipelineRun {
             build.worsen(worst);
         });
         Optional<PipelineOutcome.Failure> failure =
-                end.failure().map(cause -> new PipelineOutcome.Failure(cause, place(cause)));
+                end.failure().map(cause -> new PipelineOutcome.Failure(cause, positionOf(cause)));
         failure.ifPresent(f -> listener.log("", f.message()));
         BuildResult result = build.result().orElse(BuildResult.SUCCESS);
         listener.log("", "Finished: " + result);
         done.complete(new PipelineOutcome(result, failure, build, end.tally()));
     }
 
-    private Optional<Position> place(Throwable cause) {
-        return cause instanceof UsageError wrong ? Optional.of(wrong.position()) : places().of(cause);
+    private Optional<Position> positionOf(Throwable cause) {
+        return cause instanceof UsageError usageError ? Optional.of(usageError.position()) : places().of(cause);
     }
 
     /** Runs code with the given thread as the current thread, so that globals resolve in its scope. */
@@ -132,22 +132,22 @@ final class PipelineEngine implements PipelineRun {
     }
 
     /** Reports an assumption that is not the result of a step. */
-    Assumption assumed(String kind, String name, String words) {
+    Assumption assumed(String kind, String name, String message) {
         Assumption assumption = new Assumption("", kind, name, top(), StepAnswer.ASSUMED);
-        listener.log("", words);
+        listener.log("", message);
         listener.assumed(assumption);
         return assumption;
     }
 
     /** Returns an assumed value for an undefined name, or throws if no value can be assumed. */
-    Object missing(String name, MissingPropertyException why) {
+    Object missing(String name, MissingPropertyException cause) {
         if (!steps.assumes() || isRemoved(name)) {
-            throw why;
+            throw cause;
         }
-        return names.value(name).orElseThrow(() -> names.meant(name)
-                .map(meant ->
-                        new MissingPropertyException("No such property: " + name + "; did you mean '" + meant + "'?"))
-                .orElse(why));
+        return names.value(name).orElseThrow(() -> names.suggestion(name)
+                .map(suggestion -> new MissingPropertyException(
+                        "No such property: " + name + "; did you mean '" + suggestion + "'?"))
+                .orElse(cause));
     }
 
     private void decided(Assumption answer) {
@@ -166,7 +166,7 @@ final class PipelineEngine implements PipelineRun {
     }
 
     /** Whether an unset variable is assumed to have a value, because the pipeline would fail without one. */
-    boolean unset(Assumption variable) {
+    boolean isAssumedSet(Assumption variable) {
         if (!options.contrary().containsKey(variable.key())) {
             listener.missed(variable);
             return false;

@@ -46,20 +46,20 @@ public record PipelineOptions(
     }
 
     /** Returns a copy with additional environment variables. */
-    public PipelineOptions environment(Map<String, String> more) {
+    public PipelineOptions environment(Map<String, String> additional) {
         return new PipelineOptions(
-                workspace, answers, merged(environment, more), parameters, libraries, previous, contrary);
+                workspace, answers, merged(environment, additional), parameters, libraries, previous, contrary);
     }
 
     /** Returns a copy with additional build parameters. */
-    public PipelineOptions parameters(Map<String, ?> more) {
-        Map<String, Object> all = merged(parameters, more);
+    public PipelineOptions parameters(Map<String, ?> additional) {
+        Map<String, Object> all = merged(parameters, additional);
         return new PipelineOptions(workspace, answers, environment, all, libraries, previous, contrary);
     }
 
     /** Returns a copy with an additional shared library: a directory with {@code vars} and {@code src}. */
-    public PipelineOptions library(String name, Path folder) {
-        Map<String, Path> all = merged(libraries, Map.of(name, folder));
+    public PipelineOptions library(String name, Path directory) {
+        Map<String, Path> all = merged(libraries, Map.of(name, directory));
         return new PipelineOptions(workspace, answers, environment, parameters, all, previous, contrary);
     }
 
@@ -77,9 +77,9 @@ public record PipelineOptions(
                 workspace, this.answers, environment, parameters, libraries, previous, Map.copyOf(answers));
     }
 
-    private static <V> Map<String, V> merged(Map<String, V> old, Map<String, ? extends V> more) {
-        Map<String, V> all = new LinkedHashMap<>(old);
-        all.putAll(more);
+    private static <V> Map<String, V> merged(Map<String, V> base, Map<String, ? extends V> additional) {
+        Map<String, V> all = new LinkedHashMap<>(base);
+        all.putAll(additional);
         return all;
     }
 }

@@ -44,9 +44,9 @@ public record PipelineOutcome(
 
         /** A human-readable line with the position and the message. */
         public String message() {
-            String text = Causes.words(cause);
-            boolean told = at.isEmpty() || cause instanceof UsageError;
-            return told ? text : at.get() + ": " + text;
+            String text = Causes.describe(cause);
+            boolean omitsPosition = at.isEmpty() || cause instanceof UsageError;
+            return omitsPosition ? text : at.get() + ": " + text;
         }
     }
 }

@@ -50,7 +50,7 @@ final class StepRun implements StepContext {
     private BuildResult warning = BuildResult.SUCCESS;
     private Assumption assumption;
     private boolean checksNothing;
-    private boolean over;
+    private boolean ended;
 
     StepRun(PipelineEngine engine, CpsThread thread, StepCall call, Position position) {
         this.engine = engine;
@@ -70,15 +70,15 @@ final class StepRun implements StepContext {
     }
 
     /** Checks the arguments and starts the handler, or fails immediately if an abort is pending. */
-    void begin(Interruption due) {
+    void start(Interruption pendingAbort) {
         try {
             Arguments arguments = read();
             arguments
                     .unknown()
                     .forEach(name -> log("WARNING: " + spec().name() + ": " + spec().unknownParameter(name)));
             engine.guard().step(scheduler().elapsed(), position);
-            if (due != null) {
-                throw due;
+            if (pendingAbort != null) {
+                throw pendingAbort;
             }
             requireNode();
             call.handler().start(this, arguments.named(), arguments.body());
@@ -91,7 +91,8 @@ final class StepRun implements StepContext {
     private Arguments read() {
         String label = "";
         try {
-            Arguments arguments = Arguments.read(spec(), traced(call.arguments()), takesAny(), engine::body);
+            Arguments arguments =
+                    Arguments.read(spec(), traced(call.arguments()), ignoresUnknownParameters(), engine::body);
             label = label(arguments.named());
             if (engine.steps().assumes() && StepCatalog.named(spec().name()).isPresent()) {
                 Arguments.requireTextKeys(spec(), call.arguments());
@@ -123,7 +124,7 @@ final class StepRun implements StepContext {
     }
 
     /** Jenkins steps ignore unknown parameters, but this plugin's steps reject them. */
-    private boolean takesAny() {
+    private boolean ignoresUnknownParameters() {
         return engine.steps().assumes() && StepCatalog.named(spec().name()).isEmpty();
     }
 
@@ -209,7 +210,7 @@ final class StepRun implements StepContext {
 
     @Override
     public void succeed(Object value) {
-        if (!over) {
+        if (!ended) {
             end();
             Object known = assumption == null ? value : engine.assumedAnswers().from(assumption, value);
             thread.resume(new Outcome(known, null));
@@ -218,7 +219,7 @@ final class StepRun implements StepContext {
 
     @Override
     public void fail(Throwable cause) {
-        if (!over) {
+        if (!ended) {
             status = cause instanceof Interruption ? StepStatus.ABORTED : StepStatus.FAILURE;
             message = String.valueOf(cause.getMessage());
             thread.locate(cause);
@@ -228,7 +229,7 @@ final class StepRun implements StepContext {
     }
 
     private void end() {
-        over = true;
+        ended = true;
         thread.count(checksNothing ? Evidence.FLOW : evidence);
         new ArrayList<>(bodies).forEach(CpsThread::kill);
         engine.listener().stepEnded(id, status, message);
@@ -241,13 +242,13 @@ final class StepRun implements StepContext {
     }
 
     @Override
-    public void mark(StepStatus newStatus, String why) {
+    public void mark(StepStatus newStatus, String reason) {
         status = newStatus;
-        message = why;
+        message = reason;
         Optional<StepRun> stage = thread.parent().flatMap(StepRun::stage);
         stage.ifPresent(innermost -> {
             innermost.status = newStatus;
-            innermost.message = why;
+            innermost.message = reason;
         });
         while (stage.isPresent()) {
             stage.get().warning = stage.get().warning.worse(result(newStatus));
@@ -280,25 +281,25 @@ final class StepRun implements StepContext {
     public BodyRun run(StepBody body, StepScope scope, String label, Consumer<BodyResult> whenDone) {
         Optional<String> item = label.isEmpty() ? Optional.empty() : Optional.of(engine.nextId());
         item.ifPresent(i -> engine.listener().stepStarted(i, id, spec().name(), label, body.position()));
-        CpsThread[] made = new CpsThread[1];
-        made[0] = new CpsThread(engine, Optional.of(this), item, scope, result -> {
-            bodies.remove(made[0]);
+        CpsThread[] bodyThread = new CpsThread[1];
+        bodyThread[0] = new CpsThread(engine, Optional.of(this), item, scope, result -> {
+            bodies.remove(bodyThread[0]);
             item.ifPresent(i -> endItem(i, result));
             done(whenDone, result);
         });
-        bodies.add(made[0]);
-        made[0].start(((CodeBody) body).code());
-        return made[0];
+        bodies.add(bodyThread[0]);
+        bodyThread[0].start(((CodeBody) body).code());
+        return bodyThread[0];
     }
 
     private void endItem(String item, BodyResult result) {
-        StepStatus how = result.failure().isEmpty()
+        StepStatus itemStatus = result.failure().isEmpty()
                 ? StepStatus.SUCCESS
                 : result.aborted() ? StepStatus.ABORTED : StepStatus.FAILURE;
         engine.listener()
                 .stepEnded(
                         item,
-                        how,
+                        itemStatus,
                         result.failure()
                                 .map(f -> String.valueOf(f.getMessage()))
                                 .orElse(""));
@@ -306,7 +307,7 @@ final class StepRun implements StepContext {
 
     private void done(Consumer<BodyResult> whenDone, BodyResult result) {
         try {
-            if (!over) {
+            if (!ended) {
                 whenDone.accept(result);
             }
         } catch (RuntimeException | Error e) {
@@ -320,27 +321,27 @@ final class StepRun implements StepContext {
     }
 
     /** Aborts the running blocks of this step, or the step itself if no block is running. */
-    void stop(Interruption why) {
-        if (over) {
+    void stop(Interruption reason) {
+        if (ended) {
             return;
         }
         if (!bodies.isEmpty()) {
             List<CpsThread> running = new ArrayList<>(bodies);
             Collections.reverse(running);
-            running.forEach(body -> body.cancel(why));
+            running.forEach(body -> body.cancel(reason));
         } else if (stopHandler != null) {
-            stopHandler.accept(why);
+            stopHandler.accept(reason);
         } else {
-            fail(why);
+            fail(reason);
         }
     }
 
     /** Ends the step immediately, without resuming its thread. */
     void kill() {
-        if (!over) {
-            over = true;
+        if (!ended) {
+            ended = true;
             new ArrayList<>(bodies).forEach(CpsThread::kill);
-            engine.listener().stepEnded(id, StepStatus.ABORTED, CpsThread.LET_GO);
+            engine.listener().stepEnded(id, StepStatus.ABORTED, CpsThread.ABANDONED_MESSAGE);
         }
     }
 

@@ -17,7 +17,7 @@ import java.util.regex.PatternSyntaxException;
  */
 record AnswerRule(Optional<String> step, Pattern match, StepAnswer answer) {
 
-    boolean fits(String name, String text) {
+    boolean matches(String name, String text) {
         return step.map(name::equals).orElse(true) && match.matcher(text).find();
     }
 

@@ -53,9 +53,9 @@ public final class AppWatch {
         this.app = first.getMetadata().getName();
         this.first = first;
         desired(first);
-        server.list(Kind.POD, namespace, first.getSpec().getSelector()).forEach(this::keep);
-        released();
-        server.observe(this::stored);
+        server.list(Kind.POD, namespace, first.getSpec().getSelector()).forEach(this::track);
+        onReleaseStarted();
+        server.observe(this::onChange);
         gateway = SimulatedGateway.isNeeded(server, namespace)
                 ? new SimulatedGateway(server, time, () -> changed = true)
                 : null;
@@ -72,7 +72,7 @@ public final class AppWatch {
     }
 
     /** Called when a new release starts. The pods that are running become the old version. */
-    void released() {
+    void onReleaseStarted() {
         oldHashes.clear();
         pods.values().forEach(pod -> oldHashes.add(hash(pod)));
         changed = true;
@@ -147,19 +147,21 @@ public final class AppWatch {
     }
 
     private double newPart(SimulatedGateway.Share share) {
-        long fresh = share.pods().stream()
+        long newPods = share.pods().stream()
                 .map(pods::get)
                 .filter(pod -> pod != null && !oldHashes.contains(hash(pod)))
                 .count();
-        return share.pods().isEmpty() ? 0 : share.share() * fresh / share.pods().size();
+        return share.pods().isEmpty()
+                ? 0
+                : share.share() * newPods / share.pods().size();
     }
 
-    private void stored(StoredChange<?> change) {
-        if (change.object() instanceof Pod pod && mine(pod)) {
+    private void onChange(StoredChange<?> change) {
+        if (change.object() instanceof Pod pod && belongsToApp(pod)) {
             changed = true;
             pods.remove(pod.getMetadata().getName());
             if (change.after() != null) {
-                keep(pod);
+                track(pod);
             }
         } else if (change.after() instanceof Deployment deployment
                 && deployment.getMetadata().getName().equals(app)
@@ -168,14 +170,14 @@ public final class AppWatch {
         }
     }
 
-    private boolean mine(Pod pod) {
+    private boolean belongsToApp(Pod pod) {
         return namespace.equals(pod.getMetadata().getNamespace())
                 && Selector.matches(
                         first.getSpec().getSelector(), pod.getMetadata().getLabels());
     }
 
-    private void keep(Pod pod) {
-        if (!PodQueries.isOver(pod)) {
+    private void track(Pod pod) {
+        if (!PodQueries.isTerminated(pod)) {
             pods.put(pod.getMetadata().getName(), pod);
         }
     }

@@ -23,16 +23,16 @@ import java.util.Optional;
  */
 final class ApprovalAnswers {
     /** Covers the polling interval of a ticket plus the response time. */
-    private static final Duration UNTIL_SEEN = Duration.ofMinutes(3);
+    private static final Duration TICKET_DELAY = Duration.ofMinutes(3);
 
-    private final RehearsalContext stage;
+    private final RehearsalContext context;
     private final Optional<Voters> voters;
     private Optional<TicketVotes> ticket = Optional.empty();
-    private boolean begun;
+    private boolean votesScheduled;
 
-    ApprovalAnswers(RehearsalContext stage) {
-        this.stage = stage;
-        this.voters = stage.voters();
+    ApprovalAnswers(RehearsalContext context) {
+        this.context = context;
+        this.voters = context.voters();
     }
 
     /** Sets the ticket through which some of the voters vote. */
@@ -49,11 +49,11 @@ final class ApprovalAnswers {
         if (voters.isEmpty()) {
             // Every vote shows the question again, but more votes do not open a release window.
             if (!run.approval().waitsForWindow()) {
-                stage.gate().ask(asked, decision -> answered(question, decision, run));
+                context.gate().ask(asked, decision -> answered(question, decision, run));
             }
-        } else if (!begun) {
-            begun = true;
-            named(voters.get().voters(), run);
+        } else if (!votesScheduled) {
+            votesScheduled = true;
+            scheduleVotes(voters.get().voters(), run);
         }
     }
 
@@ -70,37 +70,37 @@ final class ApprovalAnswers {
                 question.ballot()));
     }
 
-    private void named(List<Voters.Voter> all, ApprovalRun run) {
+    private void scheduleVotes(List<Voters.Voter> all, ApprovalRun run) {
         Duration last = Duration.ZERO;
         for (Voters.Voter each : all) {
             last = each.after().compareTo(last) > 0 ? each.after() : last;
-            stage.scheduler().after(each.after(), () -> {
+            context.scheduler().after(each.after(), () -> {
                 Approval approval = run.approval();
                 if (each.byTicket()) {
-                    ticket.ifPresent(votes -> moves(votes, each));
+                    ticket.ifPresent(votes -> transitionTicket(votes, each));
                 } else if (!approval.outcome().closed()) {
                     run.vote(new Vote(each.name(), each.yes(), now(), each.comment(), "rehearsal", approval.ballot()));
                 }
             });
         }
         boolean byTicket = all.stream().anyMatch(Voters.Voter::byTicket);
-        stage.scheduler().after(last.plus(byTicket ? UNTIL_SEEN : Duration.ofMillis(1)), () -> {
+        context.scheduler().after(last.plus(byTicket ? TICKET_DELAY : Duration.ofMillis(1)), () -> {
             Approval approval = run.approval();
             boolean waits = approval.deadline().isPresent()
                     || approval.outcome() instanceof ApprovalOutcome.Open open
                             && open.opens().isPresent();
             if (!approval.outcome().closed() && !waits) {
-                run.withdraw(Message.plain("nobody is left who would vote: " + approval.words()));
+                run.withdraw(Message.plain("nobody is left who would vote: " + approval.describe()));
             }
         });
     }
 
-    private void moves(TicketVotes votes, Voters.Voter voter) {
+    private void transitionTicket(TicketVotes votes, Voters.Voter voter) {
         List<String> to = voter.yes() ? votes.approved() : votes.declined();
-        to.stream().findFirst().ifPresent(status -> stage.tickets().moves(votes.issue(), voter.name(), status));
+        to.stream().findFirst().ifPresent(status -> context.tickets().moves(votes.issue(), voter.name(), status));
     }
 
     private Instant now() {
-        return stage.scheduler().now();
+        return context.scheduler().now();
     }
 }

@@ -28,7 +28,7 @@ final class BudgetWatch {
     private final String cluster;
     private final String title;
     private final Deployment app;
-    private final Supplier<Duration> at;
+    private final Supplier<Duration> clock;
     private final Map<String, PodDisruptionBudget> budgets = new TreeMap<>();
     private final Map<List<String>, List<BudgetSpan.Block>> blocks = new LinkedHashMap<>();
     private List<String> blocking = List.of();
@@ -39,18 +39,18 @@ final class BudgetWatch {
      *
      * @param app the current Deployment, whose template labels select the budgets
      * @param title the app's name in the report
-     * @param at supplies the virtual time since the start
+     * @param clock supplies the virtual time since the start
      */
-    BudgetWatch(ApiServer server, Deployment app, String title, Supplier<Duration> at) {
+    BudgetWatch(ApiServer server, Deployment app, String title, Supplier<Duration> clock) {
         this.title = title;
         this.cluster = server.cluster();
         this.app = app;
-        this.at = at;
+        this.clock = clock;
         server.list(Kind.PDB, app.getMetadata().getNamespace(), null).forEach(each -> changed(each, each));
-        server.observe(this::stored);
+        server.observe(this::onChange);
     }
 
-    private void stored(StoredChange<?> change) {
+    private void onChange(StoredChange<?> change) {
         if (change.object() instanceof PodDisruptionBudget budget
                 && app.getMetadata().getNamespace().equals(budget.getMetadata().getNamespace())) {
             changed(budget, (PodDisruptionBudget) change.after());
@@ -62,15 +62,15 @@ final class BudgetWatch {
         if (now != null && covers(now)) {
             budgets.put(now.getMetadata().getName(), now);
         }
-        List<String> meant = meant();
-        if (!meant.isEmpty()) {
-            blocks.computeIfAbsent(meant, key -> new ArrayList<>());
+        List<String> current = currentBudgets();
+        if (!current.isEmpty()) {
+            blocks.computeIfAbsent(current, key -> new ArrayList<>());
         }
-        List<String> blockingNow = blocks() ? meant : List.of();
+        List<String> blockingNow = blocks() ? current : List.of();
         if (!blockingNow.equals(blocking)) {
             close();
             blocking = blockingNow;
-            since = at.get();
+            since = clock.get();
         }
     }
 
@@ -81,7 +81,7 @@ final class BudgetWatch {
     }
 
     /** The names and terms of the budgets that currently cover the pods; empty if there are none. */
-    private List<String> meant() {
+    private List<String> currentBudgets() {
         if (budgets.isEmpty()) {
             return List.of();
         }
@@ -102,11 +102,11 @@ final class BudgetWatch {
     }
 
     private boolean blocks() {
-        return budgets.size() > 1 || budgets.values().stream().anyMatch(BudgetWatch::letsNoneGo);
+        return budgets.size() > 1 || budgets.values().stream().anyMatch(BudgetWatch::allowsNoEviction);
     }
 
     /** A budget without expected pods blocks nothing. */
-    private static boolean letsNoneGo(PodDisruptionBudget budget) {
+    private static boolean allowsNoEviction(PodDisruptionBudget budget) {
         var status = budget.getStatus();
         return status != null
                 && status.getExpectedPods() != null
@@ -116,7 +116,7 @@ final class BudgetWatch {
     }
 
     private void close() {
-        Duration lasted = at.get().minus(since);
+        Duration lasted = clock.get().minus(since);
         if (!blocking.isEmpty() && !lasted.isZero()) {
             blocks.get(blocking).add(new BudgetSpan.Block(since, lasted));
         }

@@ -19,7 +19,7 @@ import java.util.Locale;
  */
 final class Operators implements FaultTarget {
     /** The time that an operator takes to decide about a paused release. */
-    private static final Duration THINKS = Duration.ofMinutes(5);
+    private static final Duration DECISION_DELAY = Duration.ofMinutes(5);
 
     private static final String NAME = "an operator";
 
@@ -40,7 +40,7 @@ final class Operators implements FaultTarget {
         this.journal = journal;
         this.invariants = invariants;
         this.whenPaused = whenPaused;
-        journal.onStandstill(this::standsStill);
+        journal.onPause(this::onPaused);
     }
 
     @Override
@@ -49,15 +49,15 @@ final class Operators implements FaultTarget {
     }
 
     @Override
-    public boolean takes(FaultSpec fault) {
+    public boolean accepts(FaultSpec fault) {
         return fault instanceof FaultSpec.Operate;
     }
 
     @Override
     public Runnable begin(FaultSpec fault) {
         Order order = ((FaultSpec.Operate) fault).order();
-        journal.running().forEach(entry -> give(command(order), entry));
-        return order == Order.PAUSE ? () -> journal.running().forEach(entry -> give(Command.RESUME, entry)) : () -> {};
+        journal.running().forEach(entry -> send(command(order), entry));
+        return order == Order.PAUSE ? () -> journal.running().forEach(entry -> send(Command.RESUME, entry)) : () -> {};
     }
 
     private static Command command(Order order) {
@@ -70,16 +70,16 @@ final class Operators implements FaultTarget {
         };
     }
 
-    private void standsStill(ReleaseJournal.Entry entry, String why) {
-        int times = entry.stoodStill();
-        time.after(THINKS, () -> {
-            if (entry.standsStill() && times == entry.stoodStill()) {
-                whenPaused.decide(why, times).ifPresent(command -> give(command, entry));
+    private void onPaused(ReleaseJournal.Entry entry, String reason) {
+        int times = entry.pauseCount();
+        time.after(DECISION_DELAY, () -> {
+            if (entry.isPaused() && times == entry.pauseCount()) {
+                whenPaused.decide(reason, times).ifPresent(command -> send(command, entry));
             }
         });
     }
 
-    private void give(Command command, ReleaseJournal.Entry entry) {
+    private void send(Command command, ReleaseJournal.Entry entry) {
         if (command == Command.PROMOTE_NOW) {
             // A manual promotion approves all remaining batches.
             entry.spec()
@@ -88,11 +88,11 @@ final class Operators implements FaultTarget {
         }
         Release release = entry.release();
         release.command(command, NAME)
-                .whenComplete((answer, refusal) -> recorder.mark(
+                .whenComplete((answer, failure) -> recorder.mark(
                         null,
                         Mark.Kind.NOTE,
                         NAME + " said "
                                 + command.name().toLowerCase(Locale.ROOT).replace('_', ' ') + ": "
-                                + (refusal == null ? answer : "not done, " + refusal.getMessage())));
+                                + (failure == null ? answer : "not done, " + failure.getMessage())));
     }
 }

@@ -63,17 +63,17 @@ final class PipelineHost extends StepHost {
             ".git/HEAD", "0123456789abcdef0123456789abcdef01234567\n");
 
     private final RegistryTroubles troubles = new RegistryTroubles(this::log);
-    private final RehearsalContext stage;
-    private final ApprovalAnswers polling;
-    private final Deque<ReleaseEvent> early = new ArrayDeque<>();
+    private final RehearsalContext context;
+    private final ApprovalAnswers approvalAnswers;
+    private final Deque<ReleaseEvent> earlyEvents = new ArrayDeque<>();
     private final Set<AppKey> leftBehind = new HashSet<>();
     private ReleaseSpec spec;
     private ReleaseJournal.Entry entry;
 
     PipelineHost(RehearsalContext stage, StepSpec step, StepContext context, StepBody body) {
         super(step, context, body);
-        this.stage = stage;
-        this.polling = new ApprovalAnswers(stage);
+        this.context = stage;
+        this.approvalAnswers = new ApprovalAnswers(stage);
     }
 
     /** A rehearsal has one thread. */
@@ -85,13 +85,13 @@ final class PipelineHost extends StepHost {
     @Override
     public void event(ReleaseEvent event) {
         if (event.kind() == ReleaseEvent.Kind.STARTED) {
-            spec.clusters().forEach(cluster -> stage.invariants().began(cluster, spec.app()));
+            spec.clusters().forEach(cluster -> context.invariants().began(cluster, spec.app()));
         }
         if (event.kind() == ReleaseEvent.Kind.STARTED || event.kind() == ReleaseEvent.Kind.ATTACHED) {
             spec.clusters().forEach(this::agreed);
         }
         if (entry == null) {
-            early.add(event);
+            earlyEvents.add(event);
         } else {
             entry.event(event);
         }
@@ -105,24 +105,24 @@ final class PipelineHost extends StepHost {
     @Override
     protected CompletableFuture<StepOutcome> start(TaskRunner work) {
         return work.task() instanceof ClusterFailoverArgs args && args.usesBlock()
-                ? WatchedFailover.start(stage, args, work, leftBehind)
+                ? WatchedFailover.start(context, args, work, leftBehind)
                 : work.start();
     }
 
     @Override
     public Fleet fleet() {
-        return stage.fleet();
+        return context.fleet();
     }
 
     @Override
     public Registries registries() {
-        return troubles.of(stage.registries().registries(), scheduler());
+        return troubles.of(context.registries().registries(), scheduler());
     }
 
     @Override
     public Optional<ImageLocation> base(ImageRef image) {
-        SimulatedRegistries.Base base = stage.registries().base(image);
-        if (base.madeUp()) {
+        SimulatedRegistries.Base base = context.registries().base(image);
+        if (base.generated()) {
             assume(image.toString(), "there is such a base image, for every usual platform");
         }
         return Optional.of(base.place());
@@ -138,13 +138,13 @@ final class PipelineHost extends StepHost {
                 continue;
             }
             String path = order.folder().isEmpty() ? part.from() : order.folder() + "/" + part.from();
-            boolean there = context()
+            boolean exists = context()
                     .build()
                     .workspace()
                     .exists(Workspace.resolve(context().scope().directory(), path));
-            assume(path, there ? "its files are as they should be" : "it is built by then");
+            assume(path, exists ? "its files are as they should be" : "it is built by then");
         }
-        return AssumedImages.layers(order, stage.scheduler(), this::log);
+        return AssumedImages.layers(order, context.scheduler(), this::log);
     }
 
     /**
@@ -181,17 +181,17 @@ final class PipelineHost extends StepHost {
 
     @Override
     public Ids ids() {
-        return stage.ids();
+        return context.ids();
     }
 
     @Override
     public ExternalServices services() {
-        return stage.services();
+        return context.services();
     }
 
     @Override
-    public RunNotifier news() {
-        return stage.news();
+    public RunNotifier notifier() {
+        return context.notifier();
     }
 
     @Override
@@ -201,35 +201,35 @@ final class PipelineHost extends StepHost {
 
     @Override
     public Scheduler scheduler() {
-        return stage.scheduler();
+        return context.scheduler();
     }
 
     @Override
     public Release release(ReleaseSpec spec, ReleaseHooks hooks, IfBusy ifBusy) {
         this.spec = spec;
-        Release release = stage.releases().start(spec, hooks, ifBusy);
-        entry = stage.journal().begin(spec, release);
-        early.forEach(entry::event);
+        Release release = context.releases().start(spec, hooks, ifBusy);
+        entry = context.journal().start(spec, release);
+        earlyEvents.forEach(entry::event);
         release.result().thenAccept(entry::ended);
         return release;
     }
 
     private void agreed(String cluster) {
-        stage.invariants().agreed(cluster, spec);
+        context.invariants().agreed(cluster, spec);
         if (!hasBlock()) {
             // Without a block there is no check, so starting the release approves all batches.
-            stage.invariants().permit(cluster, spec.app(), Integer.MAX_VALUE);
+            context.invariants().permit(cluster, spec.app(), Integer.MAX_VALUE);
         }
     }
 
     /** Only the block of a release counts as a check. The block of a task does not. */
     @Override
-    protected void ran(Map<String, String> environment, BodyResult end) {
+    protected void afterBlock(Map<String, String> environment, BodyResult end) {
         if (spec == null) {
             return;
         }
         CheckRun check = check(environment, end);
-        stage.recorder().check(check);
+        context.recorder().check(check);
         if (check.passed()) {
             permit(environment.getOrDefault("GREY_APP", ""), check);
         }
@@ -243,13 +243,13 @@ final class PipelineHost extends StepHost {
         List<String> together = spec.batches().spread() == Spread.SEQUENCE
                 ? List.of(check.clusters().split(" "))
                 : spec.clusters();
-        together.forEach(cluster -> stage.invariants().permit(cluster, app, check.batch() + 1));
+        together.forEach(cluster -> context.invariants().permit(cluster, app, check.batch() + 1));
     }
 
     private CheckRun check(Map<String, String> environment, BodyResult end) {
         AssumptionTally tally = end.tally();
         return new CheckRun(
-                stage.recorder().at(),
+                context.recorder().at(),
                 environment.getOrDefault("GREY_CLUSTER", ""),
                 Integer.parseInt(environment.getOrDefault("GREY_BATCH", "0")),
                 Integer.parseInt(environment.getOrDefault("GREY_BATCHES", "0")),
@@ -259,7 +259,7 @@ final class PipelineHost extends StepHost {
     }
 
     @Override
-    protected void releases(ReleaseSpec released) {
+    protected void beforeRelease(ReleaseSpec released) {
         // Without a registry, a rehearsal cannot resolve a tag to a digest.
         released.change().images().stream()
                 .filter(image -> !image.contains("@sha256:"))
@@ -270,7 +270,7 @@ final class PipelineHost extends StepHost {
 
     /** The fakes of external systems report success unless a fault is injected. */
     @Override
-    protected void begins() {
+    protected void beforeTask() {
         if (step().equals(StepCatalog.SONAR_GATE)) {
             assume("the quality gate", "it is as it should be");
             context().assumed();
@@ -284,41 +284,41 @@ final class PipelineHost extends StepHost {
     }
 
     @Override
-    protected void approves(ManualApprovalArgs args) {
-        if (args.rules().quorum() > 1 && stage.voters().isEmpty()) {
+    protected void beforeApproval(ManualApprovalArgs args) {
+        if (args.rules().quorum() > 1 && context.voters().isEmpty()) {
             assume("quorum: " + args.rules().quorum(), "the votes come from as many different people");
         }
-        if (args.rules().separateDuties() && stage.voters().isEmpty()) {
+        if (args.rules().separateDuties() && context.voters().isEmpty()) {
             assume("separateDuties: true", "the person who started the run is not among those who vote");
         }
-        polling.ticket(args.ticket());
+        approvalAnswers.ticket(args.ticket());
     }
 
     /** Records an assumption in the log and the report. */
-    private void assume(String what, String answer) {
-        log("assumed for " + what + ": " + answer);
-        stage.recorder()
+    private void assume(String subject, String answer) {
+        log("assumed for " + subject + ": " + answer);
+        context.recorder()
                 .trace()
                 .assumption(new AssumedAnswer(
-                        stage.recorder().at(),
+                        context.recorder().at(),
                         context().position().toString(),
                         step().name(),
-                        what,
+                        subject,
                         answer,
                         "assumed"));
     }
 
     @Override
     protected Optional<Release> release(String id) {
-        return stage.journal().running().stream()
+        return context.journal().running().stream()
                 .map(ReleaseJournal.Entry::release)
                 .filter(release -> release.id().equals(id))
                 .findFirst();
     }
 
     @Override
-    public ApproverDirectory people() {
-        return polling.people();
+    public ApproverDirectory directory() {
+        return approvalAnswers.people();
     }
 
     @Override
@@ -329,7 +329,7 @@ final class PipelineHost extends StepHost {
                 String.join(",", question.rules().approvers()),
                 Map.of(),
                 context().position());
-        polling.ask(question, asked, approval());
+        approvalAnswers.ask(question, asked, approval());
     }
 
     /** The clusters of a rehearsal are generated from manifests. */
@@ -344,12 +344,12 @@ final class PipelineHost extends StepHost {
     }
 
     @Override
-    public void kept(Approval record, List<Approval.Note> news) {
-        super.kept(record, news);
+    public void store(Approval record, List<Approval.Note> newNotes) {
+        super.store(record, newNotes);
         if (!record.ballot().ofRelease()) {
-            news.forEach(
-                    note -> stage.recorder().mark(null, Mark.Kind.APPROVAL, note.text() + ": " + record.message()));
+            newNotes.forEach(
+                    note -> context.recorder().mark(null, Mark.Kind.APPROVAL, note.text() + ": " + record.message()));
         }
-        stage.recorder().approval(record);
+        context.recorder().approval(record);
     }
 }

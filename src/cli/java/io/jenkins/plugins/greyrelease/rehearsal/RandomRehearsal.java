@@ -34,8 +34,8 @@ import java.util.stream.Collectors;
  * <p>Threads: everything happens on the thread that calls {@link #run}.
  */
 public final class RandomRehearsal {
-    private static final Duration TROUBLE = Duration.ofMinutes(30);
-    private static final Duration AFTERMATH = Duration.ofMinutes(5);
+    private static final Duration FAULT_DURATION = Duration.ofMinutes(30);
+    private static final Duration SETTLE_TIME = Duration.ofMinutes(5);
 
     private final RandomScenario scenario;
     private final RandomRelease first;
@@ -70,7 +70,7 @@ public final class RandomRehearsal {
      * @param traffic whether to generate traffic releases in a crowded namespace instead of a plain release
      */
     public static RehearsalResult run(long seed, boolean traffic, EngineFactory engine, RehearsalProgress progress) {
-        return new RandomRehearsal(seed, traffic, engine, progress).play();
+        return new RandomRehearsal(seed, traffic, engine, progress).execute();
     }
 
     private void setUp() {
@@ -97,18 +97,18 @@ public final class RandomRehearsal {
         }
     }
 
-    private RehearsalResult play() {
+    private RehearsalResult execute() {
         recorder.trace().clusters(clusters);
         recorder.mark(null, Mark.Kind.NOTE, scenario.describe().get(0));
         fleet.clusters().forEach(this::watch);
         Duration origin = time.elapsed();
         FaultPlan faults = faults();
-        time.after(TROUBLE, faults::endAll);
+        time.after(FAULT_DURATION, faults::endAll);
         fleet.clusters().forEach(cluster -> scenario.start(cluster, time));
         recorder.sample();
         time.afterEach(recorder::sample);
-        runs.get(0).begin();
-        runs.stream().skip(1).forEach(run -> time.after(scenario.secondStart(), run::begin));
+        runs.get(0).start();
+        runs.stream().skip(1).forEach(run -> time.after(scenario.secondStart(), run::start));
         time.runUntil(() -> allDone() || invariants.hasRunawayWrites(), origin.plus(scenario.timeLimit()));
         Duration length = recorder.at();
         if (!allDone()) {
@@ -120,9 +120,9 @@ public final class RandomRehearsal {
             return result(length, "NOT_ENDED", Optional.empty());
         }
         ReleaseResult end = runs.get(0).release().result().join();
-        Set<String> away = notAnswering(end);
-        time.advance(AFTERMATH);
-        invariants.ended(away);
+        Set<String> unreachable = unreachableClusters(end);
+        time.advance(SETTLE_TIME);
+        invariants.ended(unreachable);
         recorder.violations(invariants.violations());
         runs.forEach(this::checkResult);
         return result(
@@ -148,7 +148,7 @@ public final class RandomRehearsal {
     }
 
     /** A rejected release does not wait for unreachable clusters. Anything that a dead process left in them expires. */
-    private Set<String> notAnswering(ReleaseResult end) {
+    private Set<String> unreachableClusters(ReleaseResult end) {
         return end.outcome() == ReleaseResult.Outcome.REFUSED
                 ? fleet.clusters().stream()
                         .filter(cluster -> cluster.port().isDown())
@@ -158,7 +158,7 @@ public final class RandomRehearsal {
     }
 
     private FaultPlan faults() {
-        ExpectedRelease demand = new ExpectedRelease(
+        ExpectedRelease expected = new ExpectedRelease(
                 RandomRelease.NAMESPACE,
                 RandomRelease.APP,
                 clusters,
@@ -166,7 +166,7 @@ public final class RandomRehearsal {
                 Optional.of(RandomRelease.image(RandomRelease.APP, 2)),
                 Optional.empty());
         List<ClusterFaults> targets = new ArrayList<>();
-        fleet.clusters().forEach(cluster -> targets.add(new ClusterFaults(cluster, List.of(demand), time)));
+        fleet.clusters().forEach(cluster -> targets.add(new ClusterFaults(cluster, List.of(expected), time)));
         FaultPlan plan = new FaultPlan(new OffsetScheduler(time, time.elapsed()), targets, recorder::fault);
         plan.start(FaultSyntax.parse(first.faults(), clusters));
         return plan;
@@ -174,12 +174,12 @@ public final class RandomRehearsal {
 
     private void checkResult(RandomRun run) {
         ReleaseResult result = run.release().result().join();
-        result.clusters().forEach(each -> compare(run.drawn().spec().app(), each));
+        result.clusters().forEach(each -> compare(run.generated().spec().app(), each));
         if (scenario.mayStopRelease()) {
             return;
         }
         run.pauses().forEach(message -> violation("-", "liveness", "paused without cause: " + message));
-        boolean hasCause = run.wasRejectedByCheck() || run.drawn().hasBrokenImage();
+        boolean hasCause = run.wasRejectedByCheck() || run.generated().hasBrokenImage();
         if (result.outcome() == ReleaseResult.Outcome.ROLLED_BACK && !hasCause) {
             violation("-", "liveness", "rolled back without cause: " + result.reason());
         }
@@ -200,11 +200,11 @@ public final class RandomRehearsal {
         recorder.trace().violation(new RecordedViolation(recorder.at(), cluster, invariant, message));
     }
 
-    private RehearsalResult result(Duration length, String word, Optional<ReleaseResult> end) {
+    private RehearsalResult result(Duration length, String status, Optional<ReleaseResult> end) {
         end.filter(result -> !result.reason().isEmpty()).ifPresent(result -> recorder.trace()
                 .failed(result.reason(), result.outcome() == ReleaseResult.Outcome.REFUSED));
         recorder.budgets();
-        Trace trace = recorder.trace().finish(length, word, time.executed());
+        Trace trace = recorder.trace().finish(length, status, time.executed());
         return new RehearsalResult(trace, scenario.describe());
     }
 }

@@ -47,7 +47,7 @@ record RandomRelease(
      * @param call the call at which the process dies, starting at 1; the process survives if it makes fewer calls
      * @param away the downtime until the next process starts
      */
-    record Death(boolean writes, int call, Moment moment, Duration away) {}
+    record Death(boolean writes, int call, Moment moment, Duration downtime) {}
 
     /** The image of an app: version 1 runs before the release, and version 2 is released. */
     static String image(String app, int version) {
@@ -64,7 +64,7 @@ record RandomRelease(
         ReleaseSpec spec = spec(random, clusters);
         int rejectedAt = random.nextInt(4) == 0 ? random.nextInt(1, 4) : Integer.MAX_VALUE;
         List<String> faults = new ArrayList<>();
-        replicas.forEach((cluster, pods) -> draw(random, cluster, pods, faults));
+        replicas.forEach((cluster, pods) -> addFaults(random, cluster, pods, faults));
         List<Death> deaths = new ArrayList<>();
         for (int i = Math.max(0, random.nextInt(4) - 1); i > 0; i--) {
             boolean writes = random.nextBoolean();
@@ -109,27 +109,29 @@ record RandomRelease(
     }
 
     /** Generates the faults of one cluster, which affect its image, API server, network, nodes or the app's owner. */
-    private static void draw(SplittableRandom random, String cluster, int pods, List<String> faults) {
-        String here = "/" + cluster;
+    private static void addFaults(SplittableRandom random, String cluster, int pods, List<String> faults) {
+        String clusterSuffix = "/" + cluster;
         switch (random.nextInt(10)) {
-            case 0 -> faults.add("broken-image:never-ready" + here);
-            case 1 -> faults.add("broken-image:never-pulls" + here);
-            case 2 -> faults.add("broken-image:crashes-after=" + random.nextInt(1, 120) + "s" + here);
-            case 3 -> faults.add("slow-start=" + random.nextInt(5, 60) + "s" + here);
+            case 0 -> faults.add("broken-image:never-ready" + clusterSuffix);
+            case 1 -> faults.add("broken-image:never-pulls" + clusterSuffix);
+            case 2 -> faults.add("broken-image:crashes-after=" + random.nextInt(1, 120) + "s" + clusterSuffix);
+            case 3 -> faults.add("slow-start=" + random.nextInt(5, 60) + "s" + clusterSuffix);
             default -> {
                 // No image fault.
             }
         }
         // No client can keep pods available that die while its write is stuck in a webhook. Slow writes are therefore
         // used only if the new pods do not crash.
-        boolean slow = pods % 2 == 0 && faults.stream().noneMatch(each -> each.matches(".*crashes-after.*" + here));
+        boolean slow =
+                pods % 2 == 0 && faults.stream().noneMatch(each -> each.matches(".*crashes-after.*" + clusterSuffix));
         switch (random.nextInt(7)) {
-            case 0 -> faults.add("errors=409:20%" + here);
-            case 1 -> faults.add("errors=500:1%" + here);
-            case 2 -> faults.add("errors=429:1%" + here);
-            case 3 -> faults.add("errors=timeout:2%" + here);
-            case 4 -> faults.add("slow-api=" + random.nextInt(1, 800) + "ms" + here);
-            case 5 -> faults.add(slow ? "slow-writes=12s" + here : "errors=404:100%" + here + "@40s+5s");
+            case 0 -> faults.add("errors=409:20%" + clusterSuffix);
+            case 1 -> faults.add("errors=500:1%" + clusterSuffix);
+            case 2 -> faults.add("errors=429:1%" + clusterSuffix);
+            case 3 -> faults.add("errors=timeout:2%" + clusterSuffix);
+            case 4 -> faults.add("slow-api=" + random.nextInt(1, 800) + "ms" + clusterSuffix);
+            case 5 ->
+                faults.add(slow ? "slow-writes=12s" + clusterSuffix : "errors=404:100%" + clusterSuffix + "@40s+5s");
             default -> {
                 // No API server fault.
             }
@@ -138,17 +140,17 @@ record RandomRelease(
             faults.add("cluster-down=" + cluster + "@" + random.nextInt(120) + "s+" + random.nextInt(1, 600) + "s");
         }
         if (random.nextInt(8) == 0) {
-            String loss = "node-loss" + here + "@" + random.nextInt(120) + "s+" + random.nextInt(1, 600) + "s";
-            if (!faults.contains("slow-writes=12s" + here)) {
+            String loss = "node-loss" + clusterSuffix + "@" + random.nextInt(120) + "s+" + random.nextInt(1, 600) + "s";
+            if (!faults.contains("slow-writes=12s" + clusterSuffix)) {
                 faults.add(loss);
             }
         }
         if (random.nextInt(8) == 0) {
-            faults.add("quota=pods:" + (pods + random.nextInt(3)) + here + "@" + random.nextInt(1, 120) + "s+"
+            faults.add("quota=pods:" + (pods + random.nextInt(3)) + clusterSuffix + "@" + random.nextInt(1, 120) + "s+"
                     + random.nextInt(1, 600) + "s");
         }
         if (random.nextInt(8) == 0) {
-            faults.add("edit=scale=" + random.nextInt(9) + here + "@" + random.nextInt(1, 120) + "s");
+            faults.add("edit=scale=" + random.nextInt(9) + clusterSuffix + "@" + random.nextInt(1, 120) + "s");
         }
     }
 
@@ -164,7 +166,7 @@ record RandomRelease(
 
     @Override
     public List<String> describe() {
-        return List.of(says());
+        return List.of(summary());
     }
 
     /** Whether a fault prevents the pods of the new version from serving. */
@@ -173,7 +175,7 @@ record RandomRelease(
     }
 
     /** A human-readable summary for failure reports. */
-    String says() {
+    String summary() {
         return "pods " + replicas + ", batches " + spec.batches().sizes() + " "
                 + spec.batches().spread() + " x" + spec.batches().maxParallel()
                 + ", surge " + spec.limits().maxSurge().orElse("the Deployment's") + ", unavailable "

@@ -26,7 +26,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** Runs one {@link RandomRelease}: starts a new process whenever one dies, and answers the checks. */
 final class RandomRun implements ReleaseHooks {
-    private static final Duration OPERATOR_WAITS = Duration.ofMinutes(2);
+    private static final Duration OPERATOR_DELAY = Duration.ofMinutes(2);
 
     /** The parts of the simulation that all releases share. */
     record Context(
@@ -37,7 +37,7 @@ final class RandomRun implements ReleaseHooks {
             Invariants invariants,
             RehearsalProgress progress) {}
 
-    private final RandomRelease drawn;
+    private final RandomRelease generated;
     private final EngineFactory engine;
     private final Context context;
     private final VirtualTime time;
@@ -47,25 +47,25 @@ final class RandomRun implements ReleaseHooks {
     private final List<String> pauses = new ArrayList<>();
     private int checks;
     private boolean hasBegun;
-    private ControllerProcess life;
+    private ControllerProcess process;
     private Release release;
     private ReleaseJournal.Entry entry;
 
-    RandomRun(RandomRelease drawn, EngineFactory engine, Context context) {
-        this.drawn = drawn;
+    RandomRun(RandomRelease generated, EngineFactory engine, Context context) {
+        this.generated = generated;
         this.engine = engine;
         this.context = context;
         time = context.time();
         recorder = context.recorder();
         journal = new ReleaseJournal(recorder);
-        deaths = new ArrayDeque<>(drawn.deaths());
+        deaths = new ArrayDeque<>(generated.deaths());
     }
 
-    RandomRelease drawn() {
-        return drawn;
+    RandomRelease generated() {
+        return generated;
     }
 
-    /** The release in the latest process; null before {@link #begin}. */
+    /** The release in the latest process; null before {@link #start}. */
     Release release() {
         return release;
     }
@@ -80,29 +80,29 @@ final class RandomRun implements ReleaseHooks {
     }
 
     boolean wasRejectedByCheck() {
-        return checks >= drawn.rejectedAt();
+        return checks >= generated.rejectedAt();
     }
 
     /** Starts a process that runs the release. The next process takes over when it dies. */
-    void begin() {
-        life = new ControllerProcess();
-        ControllerProcess mine = life;
-        Fleet reached = mine.fleet(context.fleet().fleet());
+    void start() {
+        process = new ControllerProcess();
+        ControllerProcess current = process;
+        Fleet reached = current.fleet(context.fleet().fleet());
         RandomRelease.Death death = deaths.poll();
         if (death != null) {
-            life.dieAt(death.writes() ? Fault.WRITES : Fault.ANY, death.call(), death.moment());
-            life.onDeath(() -> {
+            process.dieAt(death.writes() ? Fault.WRITES : Fault.ANY, death.call(), death.moment());
+            process.onDeath(() -> {
                 recorder.mark(null, Mark.Kind.FAULT, "the process that releases dies");
-                time.after(death.away(), this::begin);
+                time.after(death.downtime(), this::start);
             });
         }
         Releases releases = engine.create(
                 reached,
                 Registries.NONE,
-                mine.scheduler(time),
+                current.scheduler(time),
                 new SeededIds(context.random().split()));
-        release = releases.start(drawn.spec(), this, Releases.IfBusy.REFUSE);
-        entry = journal.begin(drawn.spec(), release);
+        release = releases.start(generated.spec(), this, Releases.IfBusy.REFUSE);
+        entry = journal.start(generated.spec(), release);
         ReleaseJournal.Entry own = entry;
         release.result().thenAccept(own::ended);
     }
@@ -110,29 +110,29 @@ final class RandomRun implements ReleaseHooks {
     @Override
     public CompletableFuture<Verdict> check(BatchReport batch) {
         checks++;
-        boolean passed = checks < drawn.rejectedAt();
-        ControllerProcess asked = life;
+        boolean passed = checks < generated.rejectedAt();
+        ControllerProcess checkingProcess = process;
         CompletableFuture<Verdict> verdict = new CompletableFuture<>();
         time.after(Duration.ofSeconds(context.random().nextInt(30)), () -> {
-            if (asked.alive()) {
-                judged(batch, passed);
+            if (checkingProcess.alive()) {
+                recordCheck(batch, passed);
                 verdict.complete(passed ? new Verdict.Passed() : new Verdict.Rejected("errors in the log"));
             }
         });
         return verdict;
     }
 
-    private void judged(BatchReport batch, boolean passed) {
+    private void recordCheck(BatchReport batch, boolean passed) {
         List<String> places =
                 batch.places().stream().map(BatchReport.Place::cluster).toList();
         recorder.check(
                 new CheckRun(recorder.at(), String.join(" ", places), batch.batch(), batch.batches(), passed, 1, 0));
         if (passed) {
-            List<String> allowed = drawn.spec().batches().spread() == Spread.SEQUENCE
+            List<String> allowed = generated.spec().batches().spread() == Spread.SEQUENCE
                     ? places
-                    : drawn.spec().clusters();
-            allowed.forEach(
-                    cluster -> context.invariants().permit(cluster, drawn.spec().app(), batch.batch() + 1));
+                    : generated.spec().clusters();
+            allowed.forEach(cluster ->
+                    context.invariants().permit(cluster, generated.spec().app(), batch.batch() + 1));
         }
     }
 
@@ -150,15 +150,16 @@ final class RandomRun implements ReleaseHooks {
         if (entry != null) {
             entry.event(event);
         }
-        if (event.kind() == ReleaseEvent.Kind.PAUSED && drawn.spec().traffic().setsRoutes()) {
+        if (event.kind() == ReleaseEvent.Kind.PAUSED
+                && generated.spec().traffic().setsRoutes()) {
             pauses.add(event.text());
-            time.after(OPERATOR_WAITS, this::rollBackIfPaused);
+            time.after(OPERATOR_DELAY, this::rollBackIfPaused);
         }
     }
 
     /** Route conflicts are never resolved in these scenarios, so an operator rolls the release back. */
     private void rollBackIfPaused() {
-        if (life.alive() && !isDone() && entry.standsStill()) {
+        if (process.alive() && !isDone() && entry.isPaused()) {
             release.command(Release.Command.ROLL_BACK_NOW, "operator")
                     .whenComplete((answer, failure) ->
                             context.progress().log(recorder.at(), failure == null ? answer : failure.getMessage()));

@@ -180,7 +180,7 @@ final class RandomTraffic implements RandomScenario {
     public List<String> describe() {
         List<String> lines = new ArrayList<>();
         lines.add(releases.stream()
-                        .map(release -> release.spec().app() + ": " + release.says() + ", "
+                        .map(release -> release.spec().app() + ": " + release.summary() + ", "
                                 + release.spec().traffic())
                         .collect(Collectors.joining("; after " + secondStart.toSeconds() + " s "))
                 + "; endpoints lag " + endpointsLag.toMillis() + " ms, controllers lag " + controllersLag.toMillis()

@@ -62,22 +62,22 @@ import java.util.stream.Stream;
  * <p>Everything happens on the thread that calls {@link #run}.
  */
 public final class Rehearsal {
-    private static final Duration LONGEST = Duration.ofDays(30);
+    private static final Duration TIME_LIMIT = Duration.ofDays(30);
     /** The time that a release may stay paused before the rehearsal abandons it. */
-    private static final Duration PATIENCE = Duration.ofHours(6);
+    private static final Duration MAX_PAUSE = Duration.ofHours(6);
 
-    private static final Duration LET_GO = Duration.ofMinutes(2);
-    private static final Duration AFTERMATH = Duration.ofSeconds(30);
+    private static final Duration SHUTDOWN_TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration SETTLE_TIME = Duration.ofSeconds(30);
 
     private final RehearsalOptions options;
     private final VirtualTime time = new VirtualTime();
     private final Map<String, String> contrary;
-    private final List<ExpectedRelease> demands;
+    private final List<ExpectedRelease> expectedReleases;
     private final ClusterSetup setup;
     private final RunRecorder recorder;
     private final ReleaseJournal journal;
     private final Invariants invariants;
-    private final SimulatedServices standIns;
+    private final SimulatedServices fakeServices;
     private final SimulatedRegistries registries;
     private final StepRegistry steps;
     /** Empty if no step moves apps to other clusters. */
@@ -85,13 +85,13 @@ public final class Rehearsal {
 
     private Rehearsal(RehearsalOptions options, EngineFactory engine, RehearsalProgress progress) {
         this.options = options;
-        LikelyAnswers.Likely likely = LikelyAnswers.of(options.text(), options.name(), options.surroundings());
+        LikelyAnswers.Likely likely = LikelyAnswers.of(options.text(), options.name(), options.pipelineOptions());
         contrary = likely.contrary();
         Discovery.Found found = likely.found();
-        demands = found.demands();
+        expectedReleases = found.releases();
         SplittableRandom random = new SplittableRandom(options.seed());
         Optional<Manifests> manifests = options.manifests().map(path -> Manifests.load(path, found.namespace()));
-        setup = ClusterSetup.set(options.fleet(), manifests, found, time, random);
+        setup = ClusterSetup.create(options.fleet(), manifests, found, time, random);
         recorder = new RunRecorder(
                 time, new SimulationRecorder(options.name(), options.seed(), options.replay(), time.now()), progress);
         journal = new ReleaseJournal(recorder);
@@ -116,20 +116,22 @@ public final class Rehearsal {
                 new SeededIds(new SplittableRandom(options.seed())));
         registries.fill(setup.fleet(), found);
         Releases releases = engine.create(setup.fleet().fleet(), registries.registries(), time, ids);
-        standIns = new SimulatedServices(
+        fakeServices = new SimulatedServices(
                 time,
                 new SeededIds(new SplittableRandom(options.seed())),
                 new FleetPods(setup.fleet().clusters()),
-                demands.stream().flatMap(demand -> demand.image().stream()).collect(Collectors.toSet()),
+                expectedReleases.stream()
+                        .flatMap(expected -> expected.image().stream())
+                        .collect(Collectors.toSet()),
                 options.fleet(),
                 line -> recorder.mark(null, Mark.Kind.NOTE, line));
         SimulatedBuilder builder = new SimulatedBuilder(registries::at);
         setup.fleet().clusters().forEach(cluster -> cluster.images().work("*", builder::work));
-        RehearsalContext stage = new RehearsalContext(
+        RehearsalContext rehearsalContext = new RehearsalContext(
                 new Fleet(setup.fleet().fleet().members(), options.fleet().flatMap(FleetSpec::builds)),
-                standIns.services(),
-                standIns.jira(),
-                standIns.news(),
+                fakeServices.services(),
+                fakeServices.jira(),
+                fakeServices.notifier(),
                 registries,
                 time,
                 ids,
@@ -140,8 +142,8 @@ public final class Rehearsal {
                 journal,
                 invariants);
         steps = GreySteps.addTo(
-                CommonSteps.registry(stage.gate()),
-                (step, context, body) -> new PipelineHost(stage, step, context, body));
+                CommonSteps.registry(rehearsalContext.gate()),
+                (step, context, body) -> new PipelineHost(rehearsalContext, step, context, body));
     }
 
     /**
@@ -164,15 +166,15 @@ public final class Rehearsal {
             Consumer<SimulatedFleet> observer) {
         Rehearsal rehearsal = new Rehearsal(options, engine, progress);
         observer.accept(rehearsal.setup.fleet());
-        return rehearsal.play();
+        return rehearsal.execute();
     }
 
-    private PipelineOptions surroundings() {
-        return options.surroundings().get().contrary(contrary);
+    private PipelineOptions pipelineOptions() {
+        return options.pipelineOptions().get().contrary(contrary);
     }
 
-    private RehearsalResult play() {
-        Pipeline pipeline = Pipeline.load(options.text(), options.name(), steps, surroundings());
+    private RehearsalResult execute() {
+        Pipeline pipeline = Pipeline.load(options.text(), options.name(), steps, pipelineOptions());
         List<String> names =
                 setup.fleet().clusters().stream().map(SimulatedCluster::name).toList();
         List<FaultSpec> faults = FaultSyntax.parse(options.faults(), names);
@@ -182,7 +184,7 @@ public final class Rehearsal {
         setup.remarks().forEach(remark -> recorder.mark(null, Mark.Kind.NOTE, remark));
         setup.assumed().forEach(each -> recorder.trace()
                 .assumption(new AssumedAnswer(Duration.ZERO, "", "manifests", each, "it is there", "assumed")));
-        options.load().ifPresent(load -> load.on(setup.fleet(), time.elapsed()));
+        options.load().ifPresent(load -> load.applyTo(setup.fleet(), time.elapsed()));
         Optional<AutoscaleService> autoscale = autoscale();
         FaultPlan plan = startFaults(faults);
         recorder.sample();
@@ -190,44 +192,48 @@ public final class Rehearsal {
         gaps.ifPresent(ServiceGaps::start);
         PipelineRun run = pipeline.start(time, recorder);
         boolean ended = time.runUntil(
-                () -> run.done().isDone() || nobodyComes() || invariants.hasRunawayWrites(),
-                time.elapsed().plus(LONGEST));
+                () -> run.done().isDone() || isPausedTooLong() || invariants.hasRunawayWrites(),
+                time.elapsed().plus(TIME_LIMIT));
         if (!run.done().isDone()) {
-            recorder.mark(null, Mark.Kind.NOTE, whyStopped(ended));
-            journal.letGo();
-            time.runUntil(() -> run.done().isDone(), time.elapsed().plus(LET_GO));
+            recorder.mark(null, Mark.Kind.NOTE, stopReason(ended));
+            journal.detachAll();
+            time.runUntil(() -> run.done().isDone(), time.elapsed().plus(SHUTDOWN_TIMEOUT));
         }
-        plan.waiting().forEach(this::neverBegan);
+        plan.waiting().forEach(this::reportUnusedFault);
         Duration length = recorder.at();
-        lastWords(Optional.ofNullable(run.done().getNow(null)));
+        reportEnd(Optional.ofNullable(run.done().getNow(null)));
         autoscale.ifPresent(AutoscaleService::stop);
         recorder.budgets();
         gaps.ifPresent(each -> each.end().forEach(line -> recorder.mark(null, Mark.Kind.NOTE, line)));
-        time.advance(AFTERMATH);
+        time.advance(SETTLE_TIME);
         recordViolations();
         return result(Optional.ofNullable(run.done().getNow(null)), length);
     }
 
-    private String whyStopped(boolean beforeTimeLimit) {
+    private String stopReason(boolean beforeTimeLimit) {
         if (invariants.hasRunawayWrites()) {
             return "the rehearsal was stopped because a release keeps writing the same object";
         }
         return beforeTimeLimit
-                ? "nobody came for " + PATIENCE.toHours() + " hours: the rehearsal ends, the release stays open"
-                : "the pipeline did not end within " + LONGEST.toDays() + " days";
+                ? "nobody came for " + MAX_PAUSE.toHours() + " hours: the rehearsal ends, the release stays open"
+                : "the pipeline did not end within " + TIME_LIMIT.toDays() + " days";
     }
 
     /** Allows some time for the result to reach tickets and notification receivers. */
-    private void lastWords(Optional<PipelineOutcome> outcome) {
+    private void reportEnd(Optional<PipelineOutcome> outcome) {
         boolean success =
                 outcome.filter(end -> end.result() == BuildResult.SUCCESS).isPresent();
-        String how = outcome.map(end -> end.result().name()).orElse("NOT_ENDED");
-        CompletableFuture<Void> told = standIns.news().ended(PipelineHost.RUN, success, how);
-        CompletableFuture<Void> sent = standIns.news().sender().idle();
-        if (!time.runUntil(() -> told.isDone() && sent.isDone(), time.elapsed().plus(LET_GO))) {
-            standIns.news().untold().thenAccept(all -> all.forEach(each -> recorder.mark(null, Mark.Kind.NOTE, each)));
+        String status = outcome.map(end -> end.result().name()).orElse("NOT_ENDED");
+        CompletableFuture<Void> reported = fakeServices.notifier().ended(PipelineHost.RUN, success, status);
+        CompletableFuture<Void> sent = fakeServices.notifier().sender().idle();
+        if (!time.runUntil(
+                () -> reported.isDone() && sent.isDone(), time.elapsed().plus(SHUTDOWN_TIMEOUT))) {
+            fakeServices
+                    .notifier()
+                    .undelivered()
+                    .thenAccept(all -> all.forEach(each -> recorder.mark(null, Mark.Kind.NOTE, each)));
         }
-        standIns.told().forEach(each -> recorder.mark(null, Mark.Kind.NOTE, each));
+        fakeServices.describeUpdates().forEach(each -> recorder.mark(null, Mark.Kind.NOTE, each));
     }
 
     /** The autoscaler runs as a separate process, so the invariants of releases do not apply to it. */
@@ -247,7 +253,7 @@ public final class Rehearsal {
 
     private void watchApps() {
         Map<String, ExpectedRelease> apps = new LinkedHashMap<>();
-        demands.forEach(demand -> apps.putIfAbsent(demand.key(), demand));
+        expectedReleases.forEach(expected -> apps.putIfAbsent(expected.key(), expected));
         for (SimulatedCluster cluster : setup.fleet().clusters()) {
             for (ExpectedRelease demand : apps.values()) {
                 AppWatch.of(cluster.server(), demand.namespace(), demand.app(), title(demand), time)
@@ -262,11 +268,11 @@ public final class Rehearsal {
     }
 
     /** The app's name, qualified with its namespace if another namespace has an app of the same name. */
-    private String title(ExpectedRelease demand) {
-        boolean alone = demands.stream()
-                .filter(each -> each.app().equals(demand.app()))
-                .allMatch(each -> each.namespace().equals(demand.namespace()));
-        return alone ? demand.app() : demand.key();
+    private String title(ExpectedRelease expected) {
+        boolean alone = expectedReleases.stream()
+                .filter(each -> each.app().equals(expected.app()))
+                .allMatch(each -> each.namespace().equals(expected.namespace()));
+        return alone ? expected.app() : expected.key();
     }
 
     private void recordViolations() {
@@ -280,9 +286,9 @@ public final class Rehearsal {
 
     private FaultPlan startFaults(List<FaultSpec> faults) {
         List<FaultTarget> targets = new ArrayList<>();
-        setup.fleet().clusters().forEach(cluster -> targets.add(new ClusterFaults(cluster, demands, time)));
-        targets.add(standIns);
-        targets.add(new RegistryFaultTarget(registries, demands));
+        setup.fleet().clusters().forEach(cluster -> targets.add(new ClusterFaults(cluster, expectedReleases, time)));
+        targets.add(fakeServices);
+        targets.add(new RegistryFaultTarget(registries, expectedReleases));
         targets.add(new Operators(time, recorder, journal, invariants, options.whenPaused()));
         FaultPlan plan = new FaultPlan(new OffsetScheduler(time, time.elapsed()), targets, recorder::fault);
         journal.onBatch(plan::batchStarted);
@@ -290,31 +296,31 @@ public final class Rehearsal {
         return plan;
     }
 
-    private void neverBegan(FaultSpec fault) {
+    private void reportUnusedFault(FaultSpec fault) {
         int batch = ((FaultSpec.AtBatch) fault.when().trigger()).number();
         String where = fault.when().cluster().map(name -> " in " + name).orElse("");
         recorder.mark(
                 null,
                 Mark.Kind.NOTE,
-                "a fault never began, since no batch " + batch + " started" + where + ": " + fault.says());
+                "a fault never began, since no batch " + batch + " started" + where + ": " + fault.describe());
     }
 
     /** An edit that is triggered by a batch is applied once to each app, when that app reaches the batch. */
     private Stream<FaultSpec> forEachApp(FaultSpec fault) {
         List<String> apps =
-                demands.stream().map(ExpectedRelease::key).distinct().toList();
+                expectedReleases.stream().map(ExpectedRelease::key).distinct().toList();
         return fault instanceof FaultSpec.Edit edit && apps.size() > 1
                 ? apps.stream().map(edit::of)
                 : Stream.of(fault);
     }
 
-    private boolean nobodyComes() {
+    private boolean isPausedTooLong() {
         return journal.standsStill()
-                && recorder.at().minus(recorder.lastChange()).compareTo(PATIENCE) > 0;
+                && recorder.at().minus(recorder.lastChange()).compareTo(MAX_PAUSE) > 0;
     }
 
     private RehearsalResult result(Optional<PipelineOutcome> outcome, Duration length) {
-        String word = outcome.map(end -> end.result().name()).orElse("NOT_ENDED");
+        String status = outcome.map(end -> end.result().name()).orElse("NOT_ENDED");
         Optional<PipelineOutcome.Failure> failure = outcome.flatMap(PipelineOutcome::failure);
         boolean unchanged =
                 recorder.trace().outcomes().stream().allMatch(each -> each.result() == ClusterOutcome.Result.UNCHANGED);
@@ -322,6 +328,6 @@ public final class Rehearsal {
         if (outcome.filter(PipelineOutcome::isOpen).isPresent()) {
             recorder.trace().stepLeftOpen();
         }
-        return new RehearsalResult(recorder.trace().finish(length, word, time.executed()), setup.remarks());
+        return new RehearsalResult(recorder.trace().finish(length, status, time.executed()), setup.remarks());
     }
 }

@@ -33,7 +33,7 @@ record RehearsalContext(
         Fleet fleet,
         ExternalServices services,
         StandInJira tickets,
-        RunNotifier news,
+        RunNotifier notifier,
         SimulatedRegistries registries,
         Scheduler scheduler,
         Ids ids,

@@ -78,7 +78,7 @@ public record RehearsalFile(
     @Override
     public StepAnswer find(String step, String text) {
         return rules.stream()
-                .filter(rule -> rule.fits(step, text))
+                .filter(rule -> rule.matches(step, text))
                 .findFirst()
                 .map(AnswerRule::answer)
                 .orElse(StepAnswer.ASSUMED);

@@ -40,7 +40,7 @@ public record RehearsalOptions(
         InputGate gate,
         Optional<Voters> voters,
         WhenPaused whenPaused,
-        Supplier<PipelineOptions> surroundings,
+        Supplier<PipelineOptions> pipelineOptions,
         String replay) {
 
     public RehearsalOptions {

@@ -17,11 +17,11 @@ public record RehearsalResult(Trace trace, List<String> remarks) {
 
     /** The reason why a step rejected its input, if no cluster was changed; otherwise empty. */
     public Optional<String> refused() {
-        return failure().filter(why -> trace.refused());
+        return failure().filter(reason -> trace.refused());
     }
 
     /** The reason why the pipeline failed, with its source position; empty on success. */
     public Optional<String> failure() {
-        return Optional.of(trace.failure()).filter(why -> !why.isEmpty());
+        return Optional.of(trace.failure()).filter(reason -> !reason.isEmpty());
     }
 }

@@ -25,7 +25,7 @@ final class ReleaseJournal {
     private final RunRecorder recorder;
     private final List<Entry> running = new ArrayList<>();
     private BatchListener onBatch = (cluster, app, batch) -> {};
-    private BiConsumer<Entry, String> onStandstill = (entry, why) -> {};
+    private BiConsumer<Entry, String> onPause = (entry, reason) -> {};
 
     ReleaseJournal(RunRecorder recorder) {
         this.recorder = recorder;
@@ -42,8 +42,8 @@ final class ReleaseJournal {
     }
 
     /** Sets the listener for a pause that needs a user's decision, replacing any earlier listener. */
-    void onStandstill(BiConsumer<Entry, String> listener) {
-        onStandstill = listener;
+    void onPause(BiConsumer<Entry, String> listener) {
+        onPause = listener;
     }
 
     /** The releases in progress. */
@@ -55,18 +55,18 @@ final class ReleaseJournal {
     final class Entry {
         private final ReleaseSpec spec;
         private final Release release;
-        private final Map<String, String> had = new TreeMap<>();
+        private final Map<String, String> initialImages = new TreeMap<>();
         private final ClusterTimes times;
         /** The paused clusters. An empty string means that the whole release is paused. */
-        private final Set<String> standing = new TreeSet<>();
+        private final Set<String> pausedClusters = new TreeSet<>();
 
-        private int stoodStill;
+        private int pauseCount;
 
         private Entry(ReleaseSpec spec, Release release) {
             this.spec = spec;
             this.release = release;
             this.times = new ClusterTimes(spec.clusters());
-            spec.clusters().forEach(name -> watch(name).ifPresent(watch -> had.put(name, watch.images())));
+            spec.clusters().forEach(name -> watch(name).ifPresent(watch -> initialImages.put(name, watch.images())));
         }
 
         void event(ReleaseEvent event) {
@@ -74,14 +74,14 @@ final class ReleaseJournal {
             times.event(event, recorder.at());
             String where = event.cluster().orElse("");
             switch (event.kind()) {
-                case STARTED -> spec.clusters().forEach(name -> watch(name).ifPresent(AppWatch::released));
+                case STARTED -> spec.clusters().forEach(name -> watch(name).ifPresent(AppWatch::onReleaseStarted));
                 case PAUSED -> {
-                    standing.add(where);
-                    stoodStill++;
-                    onStandstill.accept(this, event.text());
+                    pausedClusters.add(where);
+                    pauseCount++;
+                    onPause.accept(this, event.text());
                 }
-                case UNREACHABLE -> standing.add(where);
-                case RESUMED, REACHABLE, PROMOTING, ROLLING_BACK -> standing.remove(where);
+                case UNREACHABLE -> pausedClusters.add(where);
+                case RESUMED, REACHABLE, PROMOTING, ROLLING_BACK -> pausedClusters.remove(where);
                 case BATCH_STARTED ->
                     times.names(event)
                             .forEach(name -> onBatch.started(name, spec.namespace() + "/" + spec.app(), event.batch()));
@@ -104,13 +104,13 @@ final class ReleaseJournal {
         }
 
         /** The number of pauses so far that needed a user's decision. */
-        int stoodStill() {
-            return stoodStill;
+        int pauseCount() {
+            return pauseCount;
         }
 
         /** Whether the release, or one of its clusters, is paused. */
-        boolean standsStill() {
-            return !standing.isEmpty();
+        boolean isPaused() {
+            return !pausedClusters.isEmpty();
         }
 
         /** Called when the release has ended, or this process has detached from it. */
@@ -120,7 +120,7 @@ final class ReleaseJournal {
         }
 
         /** The images that a cluster ended with. Each cluster may pull the image from its own registry. */
-        private String got(ReleaseResult.ClusterResult each, ReleaseResult result) {
+        private String finalImages(ReleaseResult.ClusterResult each, ReleaseResult result) {
             return each.ended() == ReleaseResult.Ended.NEW
                     ? watch(each.cluster()).map(AppWatch::images).orElse(result.image())
                     : result.image();
@@ -131,13 +131,13 @@ final class ReleaseJournal {
             return times.outcome(
                     each,
                     watch(name).map(AppWatch::title).orElse(spec.app()),
-                    had.getOrDefault(name, ""),
-                    got(each, result),
+                    initialImages.getOrDefault(name, ""),
+                    finalImages(each, result),
                     recorder.at());
         }
     }
 
-    Entry begin(ReleaseSpec spec, Release release) {
+    Entry start(ReleaseSpec spec, Release release) {
         Entry entry = new Entry(spec, release);
         running.add(entry);
         return entry;
@@ -145,11 +145,11 @@ final class ReleaseJournal {
 
     /** Whether any release is waiting for a user or for an unreachable cluster. */
     boolean standsStill() {
-        return running.stream().anyMatch(Entry::standsStill);
+        return running.stream().anyMatch(Entry::isPaused);
     }
 
     /** Detaches from every release. Unfinished releases stay open. */
-    void letGo() {
+    void detachAll() {
         running().forEach(entry -> entry.release().detach());
     }
 }

@@ -103,16 +103,16 @@ final class RunRecorder implements PipelineListener {
     }
 
     /** Records the start or end of a fault. The cluster is empty for a fleet-wide fault. */
-    void fault(String cluster, FaultSpec fault, boolean begins) {
-        mark(cluster.isEmpty() ? null : cluster, Mark.Kind.FAULT, fault.says() + (begins ? "" : ": over"));
+    void fault(String cluster, FaultSpec fault, boolean starts) {
+        mark(cluster.isEmpty() ? null : cluster, Mark.Kind.FAULT, fault.describe() + (starts ? "" : ": over"));
     }
 
     /** Records the violated invariants. Call it once, at the end. */
     void violations(Violations violations) {
         violations
                 .found()
-                .forEach(each -> trace.violation(
-                        new RecordedViolation(each.at().minus(origin), each.cluster(), each.invariant(), each.what())));
+                .forEach(each -> trace.violation(new RecordedViolation(
+                        each.at().minus(origin), each.cluster(), each.invariant(), each.message())));
     }
 
     /** Called whenever the record of an approval changes. */
@@ -140,7 +140,7 @@ final class RunRecorder implements PipelineListener {
     @Override
     public void stepStarted(String id, String parentId, String name, String label, Position position) {
         lastChange = at();
-        trace.stepStarted(StepSpan.begun(id, parentId, name, label, at(), position));
+        trace.stepStarted(StepSpan.started(id, parentId, name, label, at(), position));
     }
 
     @Override
@@ -182,13 +182,13 @@ final class RunRecorder implements PipelineListener {
         }
     }
 
-    private AssumedAnswer answer(Assumption assumption, String said) {
+    private AssumedAnswer answer(Assumption assumption, String description) {
         return new AssumedAnswer(
                 at(),
                 assumption.position().toString(),
                 assumption.step(),
                 assumption.text(),
-                said,
+                description,
                 assumption.answer().source());
     }
 }

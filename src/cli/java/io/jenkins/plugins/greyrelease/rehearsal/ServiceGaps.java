@@ -26,13 +26,13 @@ import java.util.stream.Collectors;
  * <p>Use it only on the simulation thread.
  */
 final class ServiceGaps {
-    private static final Duration EVERY = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     private final List<SimulatedCluster> clusters;
     private final Set<String> namespaces;
     private final Scheduler time;
     private final Map<String, Duration> gaps = new TreeMap<>();
-    private boolean over;
+    private boolean stopped;
 
     ServiceGaps(List<SimulatedCluster> clusters, Set<String> namespaces, Scheduler time) {
         this.clusters = clusters;
@@ -43,16 +43,16 @@ final class ServiceGaps {
     /** Starts measuring the apps that are currently serving. */
     void start() {
         serving().forEach(app -> gaps.put(app, Duration.ZERO));
-        time.after(EVERY, this::look);
+        time.after(POLL_INTERVAL, this::poll);
     }
 
-    private void look() {
-        if (over) {
+    private void poll() {
+        if (stopped) {
             return;
         }
         Set<String> serving = serving();
-        gaps.replaceAll((app, gap) -> serving.contains(app) ? gap : gap.plus(EVERY));
-        time.after(EVERY, this::look);
+        gaps.replaceAll((app, gap) -> serving.contains(app) ? gap : gap.plus(POLL_INTERVAL));
+        time.after(POLL_INTERVAL, this::poll);
     }
 
     /**
@@ -60,7 +60,7 @@ final class ServiceGaps {
      * apps.
      */
     List<String> end() {
-        over = true;
+        stopped = true;
         List<String> lines = new ArrayList<>();
         gaps.entrySet().stream()
                 .filter(each -> !each.getValue().isZero())
@@ -68,9 +68,9 @@ final class ServiceGaps {
                         .thenComparing(Map.Entry.comparingByKey()))
                 .forEach(each ->
                         lines.add(each.getKey() + " was without service for " + Durations.shown(each.getValue())));
-        int never = gaps.size() - lines.size();
-        if (never > 0) {
-            lines.add(CountText.of(never, "app") + " always had pods that serve");
+        int withoutGap = gaps.size() - lines.size();
+        if (withoutGap > 0) {
+            lines.add(CountText.of(withoutGap, "app") + " always had pods that serve");
         }
         return lines;
     }

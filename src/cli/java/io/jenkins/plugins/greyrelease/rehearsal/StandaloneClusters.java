@@ -49,7 +49,7 @@ public final class StandaloneClusters {
                 fleet,
                 apps.isEmpty() ? Optional.of(manifests) : Optional.empty(),
                 new Discovery.Found(
-                        apps.stream().map(StandaloneClusters::madeUp).toList(),
+                        apps.stream().map(StandaloneClusters::generatedApp).toList(),
                         List.of(),
                         List.of(),
                         List.of(),
@@ -70,7 +70,7 @@ public final class StandaloneClusters {
         this.spec = fleet;
         this.found = found;
         this.seed = seed;
-        setup = ClusterSetup.set(Optional.of(fleet), manifests, found, time, new SplittableRandom(seed));
+        setup = ClusterSetup.create(Optional.of(fleet), manifests, found, time, new SplittableRandom(seed));
     }
 
     /** Creates the registries and services that the fleet configures. Call it at most once. */
@@ -92,10 +92,10 @@ public final class StandaloneClusters {
      *
      * @param texts the faults in the syntax of {@code --fault}
      * @param newImages the images that {@code broken-image} and {@code slow-start} apply to; {@code *} is a wildcard
-     * @param told receives a message when a fault starts or ends
+     * @param log receives a message when a fault starts or ends
      * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException listing all invalid faults
      */
-    public void start(List<String> texts, List<String> newImages, Consumer<String> told) {
+    public void start(List<String> texts, List<String> newImages, Consumer<String> log) {
         List<String> names =
                 fleet().clusters().stream().map(SimulatedCluster::name).toList();
         List<FaultSpec> faults = FaultSyntax.parse(texts, names);
@@ -103,28 +103,30 @@ public final class StandaloneClusters {
         faults.forEach(fault -> check(fault, newImages, problems));
         problems.throwIfAny("faults");
         List<ClusterFaults> targets = fleet().clusters().stream()
-                .map(cluster -> new ClusterFaults(cluster, demands(cluster, newImages), time))
+                .map(cluster -> new ClusterFaults(cluster, expectedReleases(cluster, newImages), time))
                 .toList();
-        FaultPlan.Listener listener = (cluster, fault, begins) ->
-                told.accept(cluster + ": " + (begins ? fault.says() : "over: " + fault.says()));
+        FaultPlan.Listener listener = (cluster, fault, starts) ->
+                log.accept(cluster + ": " + (starts ? fault.describe() : "over: " + fault.describe()));
         new FaultPlan(new OffsetScheduler(time, time.elapsed()), targets, listener).start(faults);
     }
 
     private static void check(FaultSpec fault, List<String> newImages, Problems problems) {
         boolean ofImage = fault instanceof FaultSpec.BrokenImage || fault instanceof FaultSpec.SlowStart;
         if (fault instanceof FaultSpec.Registry) {
-            problems.bad("--fault", fault.says(), "is for rehearsals: here are no registries");
+            problems.bad("--fault", fault.describe(), "is for rehearsals: here are no registries");
         } else if (fault instanceof FaultSpec.Operate) {
-            problems.bad("--fault", fault.says(), "is for rehearsals: here, you are the operator");
+            problems.bad("--fault", fault.describe(), "is for rehearsals: here, you are the operator");
         } else if (fault.when().trigger() instanceof FaultSpec.AtBatch) {
             problems.bad(
-                    "--fault", fault.says(), "cannot wait for a batch: clusters know of none; give a time, as @30s");
+                    "--fault",
+                    fault.describe(),
+                    "cannot wait for a batch: clusters know of none; give a time, as @30s");
         } else if (ofImage && newImages.isEmpty()) {
-            problems.bad("--fault", fault.says(), "needs --new-image to say which image that is");
+            problems.bad("--fault", fault.describe(), "needs --new-image to say which image that is");
         }
     }
 
-    private static ExpectedRelease madeUp(String app) {
+    private static ExpectedRelease generatedApp(String app) {
         String name = app.substring(app.indexOf('/') + 1);
         return new ExpectedRelease(
                 app.substring(0, app.indexOf('/')),
@@ -136,14 +138,14 @@ public final class StandaloneClusters {
     }
 
     /** Any Deployment may be released, with any of the images. */
-    private static List<ExpectedRelease> demands(SimulatedCluster cluster, List<String> newImages) {
+    private static List<ExpectedRelease> expectedReleases(SimulatedCluster cluster, List<String> newImages) {
         List<Optional<String>> images = newImages.isEmpty()
                 ? List.of(Optional.empty())
                 : newImages.stream().map(Optional::of).toList();
-        List<ExpectedRelease> demands = new ArrayList<>();
+        List<ExpectedRelease> expected = new ArrayList<>();
         for (Deployment each : cluster.server().list(Kind.DEPLOYMENT, null, null)) {
             for (Optional<String> image : images) {
-                demands.add(new ExpectedRelease(
+                expected.add(new ExpectedRelease(
                         each.getMetadata().getNamespace(),
                         each.getMetadata().getName(),
                         List.of(),
@@ -152,6 +154,6 @@ public final class StandaloneClusters {
                         Optional.empty()));
             }
         }
-        return demands;
+        return expected;
     }
 }

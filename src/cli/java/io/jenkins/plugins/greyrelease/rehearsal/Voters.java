@@ -24,9 +24,9 @@ public record Voters(Optional<String> startedBy, List<Voter> voters) implements 
             "NAME[/GROUP]…[#ticket][@AFTER][=no[:REASON]], such as alice, bob/ops@10m, carol/ops=no:wrong day or"
                     + " dave/ops#ticket, who moves the change ticket";
 
-    private static final Pattern FORM =
+    private static final Pattern SYNTAX =
             Pattern.compile("([^/@=#]+)((?:/[^/@=#]+)*)(#ticket)?(?:@([^=]+))?(?:=(yes|no)(?::(.*))?)?");
-    private static final Duration PACE = Duration.ofMinutes(1);
+    private static final Duration DEFAULT_INTERVAL = Duration.ofMinutes(1);
 
     public Voters {
         voters = List.copyOf(voters);
@@ -55,21 +55,21 @@ public record Voters(Optional<String> startedBy, List<Voter> voters) implements 
         List<Voter> voters = new ArrayList<>();
         Duration last = Duration.ZERO;
         for (String each : given) {
-            Matcher form = FORM.matcher(each);
-            if (!form.matches()) {
+            Matcher matcher = SYNTAX.matcher(each);
+            if (!matcher.matches()) {
                 throw new IllegalArgumentException("'" + each + "' is no vote; allowed is " + ALLOWED);
             }
-            last = form.group(4) == null ? last.plus(PACE) : Durations.parse(form.group(4));
-            List<String> groups = form.group(2).isEmpty()
+            last = matcher.group(4) == null ? last.plus(DEFAULT_INTERVAL) : Durations.parse(matcher.group(4));
+            List<String> groups = matcher.group(2).isEmpty()
                     ? List.of()
-                    : List.of(form.group(2).substring(1).split("/"));
+                    : List.of(matcher.group(2).substring(1).split("/"));
             voters.add(new Voter(
-                    form.group(1).strip(),
+                    matcher.group(1).strip(),
                     groups,
                     last,
-                    !"no".equals(form.group(5)),
-                    Optional.ofNullable(form.group(6)).orElse(""),
-                    form.group(3) != null));
+                    !"no".equals(matcher.group(5)),
+                    Optional.ofNullable(matcher.group(6)).orElse(""),
+                    matcher.group(3) != null));
         }
         return new Voters(startedBy, voters);
     }
@@ -80,7 +80,7 @@ public record Voters(Optional<String> startedBy, List<Voter> voters) implements 
                 .filter(each -> each.name().equals(person))
                 .flatMap(each -> each.groups().stream())
                 .toList();
-        return approvers.isEmpty() || approvers.stream().anyMatch(each -> new Approver(each).is(person, groups));
+        return approvers.isEmpty() || approvers.stream().anyMatch(each -> new Approver(each).matches(person, groups));
     }
 
     @Override

@@ -7,16 +7,16 @@ import java.util.Optional;
 @FunctionalInterface
 public interface WhenPaused {
     /** Leaves the release paused, so that the run ends with the release open. */
-    WhenPaused STOP = (why, times) -> Optional.empty();
+    WhenPaused STOP = (reason, pauseCount) -> Optional.empty();
     /** Resumes the release after its first pause only. */
     WhenPaused RESUME = (why, times) -> times == 1 ? Optional.of(Release.Command.RESUME) : Optional.empty();
     /** Rolls the release back. */
     WhenPaused ROLLBACK = (why, times) -> Optional.of(Release.Command.ROLL_BACK_NOW);
 
     /**
-     * @param why the human-readable reason for the pause
-     * @param times how often this release has been paused, including this time
+     * @param reason the human-readable reason for the pause
+     * @param pauseCount how often this release has been paused, including this time
      * @return the command to send, or empty to do nothing
      */
-    Optional<Release.Command> decide(String why, int times);
+    Optional<Release.Command> decide(String reason, int pauseCount);
 }

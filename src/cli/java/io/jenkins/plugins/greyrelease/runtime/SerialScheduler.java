@@ -12,29 +12,29 @@ import java.util.function.Consumer;
  * <p>Threads: as for {@link Scheduler}. Each task's writes are visible to the next task.
  */
 public final class SerialScheduler implements Scheduler {
-    private final Scheduler on;
+    private final Scheduler delegate;
     private final Consumer<Throwable> onError;
     private final SerialExecutor serial;
     private volatile boolean stopped;
 
     /**
-     * @param on the scheduler that runs the tasks
+     * @param delegate the scheduler that runs the tasks
      * @param onError called when a task throws; the next task still runs
      */
-    public SerialScheduler(Scheduler on, Consumer<Throwable> onError) {
-        this.on = on;
+    public SerialScheduler(Scheduler delegate, Consumer<Throwable> onError) {
+        this.delegate = delegate;
         this.onError = onError;
-        this.serial = new SerialExecutor(on, onError::accept);
+        this.serial = new SerialExecutor(delegate, onError::accept);
     }
 
     @Override
     public Instant now() {
-        return on.now();
+        return delegate.now();
     }
 
     @Override
     public Duration elapsed() {
-        return on.elapsed();
+        return delegate.elapsed();
     }
 
     @Override
@@ -49,7 +49,7 @@ public final class SerialScheduler implements Scheduler {
     @Override
     public Timer after(Duration delay, Runnable task) {
         AtomicBoolean cancelled = new AtomicBoolean();
-        Timer timer = on.after(
+        Timer timer = delegate.after(
                 delay,
                 () -> execute(() -> {
                     if (!cancelled.get()) {

@@ -41,12 +41,12 @@ import java.util.random.RandomGenerator;
  * <p>Threads: the simulation thread only.
  */
 public final class ControllerManager {
-    private static final Duration THINKS = Duration.ofMillis(1);
-    private static final Duration ENDPOINTS_THINK = Duration.ofMillis(20);
+    private static final Duration SYNC_DELAY = Duration.ofMillis(1);
+    private static final Duration ENDPOINTS_SYNC_DELAY = Duration.ofMillis(20);
     private static final Duration BETWEEN_MISSED_EVENTS = Duration.ofMillis(1);
 
     private final Scheduler time;
-    private final List<ControllerCache<?>> views = new ArrayList<>();
+    private final List<ControllerCache<?>> caches = new ArrayList<>();
     private final List<Controller> controllers = new ArrayList<>();
     private final Kubelet kubelet;
     private final LoadModel load = new LoadModel();
@@ -62,21 +62,21 @@ public final class ControllerManager {
     public ControllerManager(SimulatedApi api, Scheduler time, RandomGenerator random, ImageBehaviours images) {
         this.time = time;
         ControllerContext context = new ControllerContext(
-                api, time, view(api, Kind.DEPLOYMENT), view(api, Kind.REPLICA_SET), view(api, Kind.POD));
-        ControllerCache<Service> services = view(api, Kind.SERVICE);
-        controllers.add(new DeploymentController(context, () -> THINKS));
-        controllers.add(new ReplicaSetController(context, () -> THINKS));
-        controllers.add(new EndpointsController(context, services, () -> ENDPOINTS_THINK));
-        controllers.add(new DisruptionController(context, view(api, Kind.PDB), () -> THINKS));
-        ControllerCache<HorizontalPodAutoscaler> hpas = view(api, Kind.HPA);
+                api, time, cache(api, Kind.DEPLOYMENT), cache(api, Kind.REPLICA_SET), cache(api, Kind.POD));
+        ControllerCache<Service> services = cache(api, Kind.SERVICE);
+        controllers.add(new DeploymentController(context, () -> SYNC_DELAY));
+        controllers.add(new ReplicaSetController(context, () -> SYNC_DELAY));
+        controllers.add(new EndpointsController(context, services, () -> ENDPOINTS_SYNC_DELAY));
+        controllers.add(new DisruptionController(context, cache(api, Kind.PDB), () -> SYNC_DELAY));
+        ControllerCache<HorizontalPodAutoscaler> hpas = cache(api, Kind.HPA);
         metrics = new MetricsServer(context, load);
         controllers.add(new HpaController(context, hpas, load));
-        controllers.add(new KedaController(context, view(api, Kind.SCALED_OBJECT), hpas, () -> THINKS));
-        controllers.add(new JobController(context, view(api, Kind.JOB), () -> THINKS));
+        controllers.add(new KedaController(context, cache(api, Kind.SCALED_OBJECT), hpas, () -> SYNC_DELAY));
+        controllers.add(new JobController(context, cache(api, Kind.JOB), () -> SYNC_DELAY));
         new PodScheduler(api, time, new SplittableRandom(random.nextLong()));
         kubelet = new Kubelet(api, time, new SplittableRandom(random.nextLong()), images);
-        controllers.add(new NodeLifecycle(context, kubelet, () -> THINKS));
-        views.forEach(ControllerCache::relist);
+        controllers.add(new NodeLifecycle(context, kubelet, () -> SYNC_DELAY));
+        caches.forEach(ControllerCache::relist);
     }
 
     /** The kubelets, which can be used to take nodes down. */
@@ -113,18 +113,18 @@ public final class ControllerManager {
     /** Suspends the controller-manager as SIGSTOP does: it observes and does nothing, but keeps its state. */
     public void stop() {
         stopped = true;
-        views.forEach(ControllerCache::stall);
+        caches.forEach(ControllerCache::stall);
         controllers.forEach(each -> each.queue().stop());
     }
 
     /** Resumes the controller-manager. It first acts on its stale caches, then receives the events that it missed. */
-    public void go() {
+    public void resume() {
         if (!stopped) {
             return;
         }
         stopped = false;
-        controllers.forEach(each -> each.queue().go());
-        views.forEach(this::catchUp);
+        controllers.forEach(each -> each.queue().resume());
+        caches.forEach(this::catchUp);
     }
 
     /**
@@ -133,22 +133,22 @@ public final class ControllerManager {
      */
     public void restart() {
         stopped = false;
-        controllers.forEach(Controller::forget);
-        controllers.forEach(each -> each.queue().go());
-        views.forEach(ControllerCache::relist);
+        controllers.forEach(Controller::reset);
+        controllers.forEach(each -> each.queue().resume());
+        caches.forEach(ControllerCache::relist);
     }
 
-    private void catchUp(ControllerCache<?> view) {
+    private void catchUp(ControllerCache<?> cache) {
         time.after(BETWEEN_MISSED_EVENTS, () -> {
-            if (!stopped && view.catchUpOne()) {
-                catchUp(view);
+            if (!stopped && cache.catchUpOne()) {
+                catchUp(cache);
             }
         });
     }
 
-    private <T extends HasMetadata> ControllerCache<T> view(SimulatedApi api, Kind<T> kind) {
-        ControllerCache<T> view = new ControllerCache<>(api.informer(kind));
-        views.add(view);
-        return view;
+    private <T extends HasMetadata> ControllerCache<T> cache(SimulatedApi api, Kind<T> kind) {
+        ControllerCache<T> cache = new ControllerCache<>(api.informer(kind));
+        caches.add(cache);
+        return cache;
     }
 }

@@ -53,22 +53,22 @@ public final class SimulatedFleet {
      *
      * @param random the source of that user's network latencies
      */
-    public Fleet fleetOf(String who, Scheduler time, RandomGenerator random) {
+    public Fleet fleetOf(String user, Scheduler time, RandomGenerator random) {
         return new Fleet(clusters.stream()
                 .map(each -> new FleetMember(
-                        each.member().spec(), new SimulatedClusterPort(who, each.server(), time, random)))
+                        each.member().spec(), new SimulatedClusterPort(user, each.server(), time, random)))
                 .toList());
     }
 
     /**
      * Advances time until every Deployment has all its pods.
      *
-     * @param longest the timeout in virtual time
+     * @param timeout the timeout in virtual time
      * @return whether all Deployments settled in time
      */
-    public boolean settle(VirtualTime time, Duration longest) {
+    public boolean settle(VirtualTime time, Duration timeout) {
         return time.runUntil(
                 () -> clusters.stream().allMatch(SimulatedCluster::settled),
-                time.elapsed().plus(longest));
+                time.elapsed().plus(timeout));
     }
 }

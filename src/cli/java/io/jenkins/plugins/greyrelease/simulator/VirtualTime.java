@@ -19,7 +19,7 @@ public final class VirtualTime implements Scheduler {
     /** The start of the virtual clock. It is fixed, so that the same seed gives identical reports. */
     public static final Instant EPOCH = Instant.parse("2026-01-05T08:00:00Z");
 
-    private final Instant begin;
+    private final Instant start;
     private final PriorityQueue<Event> queue = new PriorityQueue<>();
     private long nowNanos;
     private long arrivals;
@@ -30,14 +30,14 @@ public final class VirtualTime implements Scheduler {
         this(EPOCH);
     }
 
-    /** @param begin the start time, for simulations that are accessed by programs with a real clock */
-    public VirtualTime(Instant begin) {
-        this.begin = begin;
+    /** @param start the start time, for simulations that are accessed by programs with a real clock */
+    public VirtualTime(Instant start) {
+        this.start = start;
     }
 
     @Override
     public Instant now() {
-        return begin.plusNanos(nowNanos);
+        return start.plusNanos(nowNanos);
     }
 
     @Override

@@ -9,7 +9,7 @@ package io.jenkins.plugins.greyrelease.approval;
  *     other systems let users set their own address
  * @param shown the display name, for messages only, because users can choose it
  */
-public record Account(String name, String email, String shown) {
+public record Account(String name, String email, String displayName) {
 
     /** Returns the value that identifies the user, or an empty string if there is none. */
     public String proof() {
@@ -17,8 +17,8 @@ public record Account(String name, String email, String shown) {
     }
 
     /** Formats the account for messages: {@code Eve Smith (eve, eve@corp.example)}. */
-    public String words() {
+    public String describe() {
         String ids = name.isEmpty() ? email : email.isEmpty() ? name : name + ", " + email;
-        return ids.isEmpty() ? shown : shown.isEmpty() ? ids : shown + " (" + ids + ")";
+        return ids.isEmpty() ? displayName : displayName.isEmpty() ? ids : displayName + " (" + ids + ")";
     }
 }

@@ -35,7 +35,7 @@ public record Approval(
         List<RecordedVote> casts,
         List<Note> notes,
         ApprovalOutcome outcome) {
-    private static final int CODE = 8;
+    private static final int CODE_LENGTH = 8;
     private static final Message TOO_LATE = Message.of("approval.too-late", "the time for it was over");
 
     public Approval {
@@ -74,7 +74,7 @@ public record Approval(
     }
 
     /** Records a vote and recounts. */
-    public Approval vote(Vote vote, ApproverDirectory people) {
+    public Approval vote(Vote vote, ApproverDirectory directory) {
         if (outcome.closed()) {
             return noted(
                     vote.at(),
@@ -85,14 +85,14 @@ public record Approval(
                             Vote.origin(vote.from()),
                             outcome.title()));
         }
-        VoteCounter count = new VoteCounter(rules, ballot, people);
-        Optional<Message> objection = late(vote.at()) ? Optional.of(TOO_LATE) : count.objection(vote);
-        boolean again =
-                votes().stream().anyMatch(each -> people.key(each.person()).equals(people.key(vote.person())));
+        VoteCounter count = new VoteCounter(rules, ballot, directory);
+        Optional<Message> objection = isPastDeadline(vote.at()) ? Optional.of(TOO_LATE) : count.objection(vote);
+        boolean isRepeatVote =
+                votes().stream().anyMatch(each -> directory.key(each.person()).equals(directory.key(vote.person())));
         List<RecordedVote> all = new ArrayList<>(casts);
         all.add(new RecordedVote(vote, objection));
         Approval cast = new Approval(id, message, rules, ballot, asked, deadline, shown, all, notes, outcome)
-                .look(vote.at(), people);
+                .recount(vote.at(), directory);
         Message what = vote.comment().isBlank()
                 ? Message.of("approval.vote", "{0} ({1})", vote.message(), Vote.origin(vote.from()))
                 : Message.of(
@@ -102,29 +102,33 @@ public record Approval(
                         vote.comment(),
                         Vote.origin(vote.from()));
         Message note = objection
-                .map(why -> notCounted(what, why))
+                .map(reason -> notCounted(what, reason))
                 .orElseGet(() -> cast.withState(
-                        again ? Message.of("approval.vote-again", "{0}, again: it stays one vote", what) : what));
+                        isRepeatVote
+                                ? Message.of("approval.vote-again", "{0}, again: it stays one vote", what)
+                                : what));
         return cast.notedBefore(notes.size(), new Note(vote.at(), note));
     }
 
     /** The note about a vote that does not count. */
-    public static Message notCounted(Message vote, Message why) {
-        return Message.of("approval.not-counted", "{0}, which does not count: {1}", vote, why);
+    public static Message notCounted(Message vote, Message reason) {
+        return Message.of("approval.not-counted", "{0}, which does not count: {1}", vote, reason);
     }
 
     /** Returns the reason why this vote would not count if it were cast now, or empty if it would count. */
-    public Optional<String> objection(Vote vote, ApproverDirectory people) {
+    public Optional<String> objection(Vote vote, ApproverDirectory directory) {
         return outcome.closed()
                 ? Optional.of("it is " + outcome.name())
-                : late(vote.at())
+                : isPastDeadline(vote.at())
                         ? Optional.of(TOO_LATE.text())
-                        : new VoteCounter(rules, ballot, people).objection(vote).map(Message::text);
+                        : new VoteCounter(rules, ballot, directory)
+                                .objection(vote)
+                                .map(Message::text);
     }
 
     /** Returns the reason why one approval more than the quorum is required, or empty if the quorum is enough. */
-    public Optional<Message> oneMore(ApproverDirectory people) {
-        return new VoteCounter(rules, ballot, people).oneMore();
+    public Optional<Message> extraVoteReason(ApproverDirectory directory) {
+        return new VoteCounter(rules, ballot, directory).extraVoteReason();
     }
 
     /** Whether the votes are sufficient, and only the release window is still closed. */
@@ -133,23 +137,23 @@ public record Approval(
     }
 
     /** Recounts the votes, for example at the deadline or when a release window opens. */
-    public Approval look(Instant now, ApproverDirectory people) {
+    public Approval recount(Instant now, ApproverDirectory directory) {
         if (outcome.closed()) {
             return this;
         }
-        VoteCounter count = new VoteCounter(rules, ballot, people);
+        VoteCounter count = new VoteCounter(rules, ballot, directory);
         ApprovalOutcome next = count.outcome(casts, now, deadline);
-        List<Note> said = new ArrayList<>(notes);
-        count.oneMore().filter(text -> !hasNote(text)).ifPresent(text -> said.add(new Note(now, text)));
-        lost(count).forEach(text -> said.add(new Note(now, text)));
+        List<Note> updatedNotes = new ArrayList<>(notes);
+        count.extraVoteReason().filter(text -> !hasNote(text)).ifPresent(text -> updatedNotes.add(new Note(now, text)));
+        invalidatedVoteNotes(count).forEach(text -> updatedNotes.add(new Note(now, text)));
         if (next.closed()) {
-            said.add(new Note(now, state(next)));
+            updatedNotes.add(new Note(now, state(next)));
         }
-        return new Approval(id, message, rules, ballot, asked, deadline, shown, casts, said, next);
+        return new Approval(id, message, rules, ballot, asked, deadline, shown, casts, updatedNotes, next);
     }
 
     /** Changes the vote subject. Earlier votes no longer count, even if the subject later changes back. */
-    public Approval rebound(VoteSubject now, Instant at) {
+    public Approval withSubject(VoteSubject now, Instant at) {
         if (outcome.closed() || ballot.equals(now)) {
             return this;
         }
@@ -170,9 +174,9 @@ public record Approval(
                                 changes,
                                 voted);
                 };
-        Optional<Message> why = Optional.of(VoteCounter.outdated(changes));
+        Optional<Message> reason = Optional.of(VoteCounter.outdated(changes));
         List<RecordedVote> all = casts.stream()
-                .map(cast -> cast.refused().isEmpty() ? new RecordedVote(cast.vote(), why) : cast)
+                .map(cast -> cast.objectionText().isEmpty() ? new RecordedVote(cast.vote(), reason) : cast)
                 .toList();
         ApprovalOutcome open = new ApprovalOutcome.Open(0, ((ApprovalOutcome.Open) outcome).quorum(), Optional.empty());
         return new Approval(id, message, rules, now, asked, deadline, Map.of(), all, notes, open)
@@ -184,7 +188,7 @@ public record Approval(
      *
      * @param since the time, by that system's clock, from which votes cast in it apply to this subject
      */
-    public Approval seen(String place, Instant since, Instant at) {
+    public Approval shownIn(String place, Instant since, Instant at) {
         if (outcome.closed() || shown.containsKey(place)) {
             return this;
         }
@@ -208,27 +212,27 @@ public record Approval(
      *
      * @param from the origin, see {@link Vote#from}
      */
-    public Approval takenBack(String from, String why, Instant at, ApproverDirectory people) {
-        List<Vote> back =
+    public Approval withdrawVote(String from, String reason, Instant at, ApproverDirectory directory) {
+        List<Vote> withdrawnVotes =
                 votes().stream().filter(vote -> vote.from().equals(from)).toList();
-        if (outcome.closed() || back.isEmpty()) {
+        if (outcome.closed() || withdrawnVotes.isEmpty()) {
             return this;
         }
         List<RecordedVote> all = casts.stream()
-                .map(cast -> back.contains(cast.vote())
-                        ? new RecordedVote(cast.vote(), Optional.of(Message.plain(why)))
+                .map(cast -> withdrawnVotes.contains(cast.vote())
+                        ? new RecordedVote(cast.vote(), Optional.of(Message.plain(reason)))
                         : cast)
                 .toList();
-        Approval without =
-                new Approval(id, message, rules, ballot, asked, deadline, shown, all, notes, outcome).look(at, people);
+        Approval without = new Approval(id, message, rules, ballot, asked, deadline, shown, all, notes, outcome)
+                .recount(at, directory);
         return without.noted(
                 at,
                 without.withState(Message.of(
                         "approval.vote-withdrawn",
                         "the vote of {0} ({1}) was taken back: {2}",
-                        back.get(0).person(),
+                        withdrawnVotes.get(0).person(),
                         Vote.origin(from),
-                        why)));
+                        reason)));
     }
 
     /** Returns the round number, which starts at 1 and increases with each vote and each change of the subject. */
@@ -243,15 +247,15 @@ public record Approval(
      */
     public String code() {
         String all = id + "\n" + String.join("\n", ballot.parts().values());
-        return Hashes.sha256(all).substring(0, CODE);
+        return Hashes.sha256(all).substring(0, CODE_LENGTH);
     }
 
     /** Closes the approval because nothing is waiting for it any more. */
-    public Approval withdrawn(Message why, Instant at) {
+    public Approval withdrawn(Message reason, Instant at) {
         if (outcome.closed()) {
             return this;
         }
-        ApprovalOutcome end = new ApprovalOutcome.Withdrawn(why);
+        ApprovalOutcome end = new ApprovalOutcome.Withdrawn(reason);
         return new Approval(id, message, rules, ballot, asked, deadline, shown, casts, notes, end)
                 .noted(at, state(end));
     }
@@ -259,7 +263,7 @@ public record Approval(
     /** Returns the votes that count for the current subject, without rechecking the voters in the directory. */
     public List<Vote> votes() {
         return casts.stream()
-                .filter(cast -> cast.refused().isEmpty())
+                .filter(cast -> cast.objectionText().isEmpty())
                 .map(RecordedVote::vote)
                 .toList();
     }
@@ -270,7 +274,7 @@ public record Approval(
     }
 
     /** Describes the current state or the result. */
-    public String words() {
+    public String describe() {
         return state().text();
     }
 
@@ -289,23 +293,23 @@ public record Approval(
     }
 
     private Approval notedBefore(int index, Note note) {
-        List<Note> said = new ArrayList<>(notes);
-        said.add(index, note);
-        return new Approval(id, message, rules, ballot, asked, deadline, shown, casts, said, outcome);
+        List<Note> updatedNotes = new ArrayList<>(notes);
+        updatedNotes.add(index, note);
+        return new Approval(id, message, rules, ballot, asked, deadline, shown, casts, updatedNotes, outcome);
     }
 
-    private boolean late(Instant time) {
+    private boolean isPastDeadline(Instant time) {
         return deadline.filter(end -> !time.isBefore(end)).isPresent();
     }
 
-    private List<Message> lost(VoteCounter count) {
+    private List<Message> invalidatedVoteNotes(VoteCounter count) {
         return votes().stream()
                 .flatMap(vote -> count.objection(vote).stream()
-                        .map(why -> Message.of(
+                        .map(reason -> Message.of(
                                 "approval.vote-lost",
                                 "the vote of {0} does not count any more: {1}",
                                 vote.person(),
-                                why)))
+                                reason)))
                 .distinct()
                 .filter(text -> !hasNote(text))
                 .toList();

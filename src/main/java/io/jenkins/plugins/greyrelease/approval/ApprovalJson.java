@@ -66,7 +66,7 @@ public final class ApprovalJson {
 
     private static void cast(ObjectNode node, RecordedVote cast) {
         vote(node, cast.vote());
-        cast.refused().ifPresent(why -> node.put("refused", why));
+        cast.objectionText().ifPresent(reason -> node.put("refused", reason));
         cast.objection().filter(why -> !why.code().isEmpty()).ifPresent(why -> node.set("objection", why.json()));
     }
 
@@ -82,7 +82,7 @@ public final class ApprovalJson {
     private static void outcome(ObjectNode node, Approval approval) {
         ApprovalOutcome outcome = approval.outcome();
         node.put("name", outcome.name());
-        node.put("text", approval.words());
+        node.put("text", approval.describe());
         if (outcome instanceof ApprovalOutcome.Approved approved) {
             approved.by().forEach(node.putArray("by")::add);
         } else if (outcome instanceof ApprovalOutcome.Rejected rejected) {

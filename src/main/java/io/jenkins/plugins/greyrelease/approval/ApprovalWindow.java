@@ -28,7 +28,7 @@ import org.dmfs.rfc5545.recur.RecurrenceRuleIterator;
  */
 public record ApprovalWindow(String rule, Duration length, ZoneId zone) {
     /** With a higher frequency, the window would be open all the time. */
-    private static final Set<Freq> TAKEN = Set.of(Freq.DAILY, Freq.WEEKLY, Freq.MONTHLY, Freq.YEARLY);
+    private static final Set<Freq> ALLOWED_FREQUENCIES = Set.of(Freq.DAILY, Freq.WEEKLY, Freq.MONTHLY, Freq.YEARLY);
 
     /**
      * Parses and validates a window.
@@ -41,7 +41,7 @@ public record ApprovalWindow(String rule, Duration length, ZoneId zone) {
             throw new IllegalArgumentException("the window's length must be more than 0");
         }
         RecurrenceRule parsed = parse(rule);
-        if (!TAKEN.contains(parsed.getFreq())) {
+        if (!ALLOWED_FREQUENCIES.contains(parsed.getFreq())) {
             throw new IllegalArgumentException("FREQ must be DAILY, WEEKLY, MONTHLY or YEARLY");
         }
         if (parsed.getCount() != null) {
@@ -57,14 +57,14 @@ public record ApprovalWindow(String rule, Duration length, ZoneId zone) {
         }
     }
 
-    public boolean open(Instant now) {
+    public boolean isOpen(Instant now) {
         RecurrenceRuleIterator starts = startsAfter(now.minus(length));
         return starts.hasNext() && starts.peekMillis() <= now.toEpochMilli();
     }
 
     /** Returns the next opening time: {@code now} if the window is open, or empty if it never opens again. */
-    public Optional<Instant> opens(Instant now) {
-        if (open(now)) {
+    public Optional<Instant> nextOpening(Instant now) {
+        if (isOpen(now)) {
             return Optional.of(now);
         }
         RecurrenceRuleIterator starts = startsAfter(now);
@@ -72,7 +72,7 @@ public record ApprovalWindow(String rule, Duration length, ZoneId zone) {
     }
 
     /** Formats the window for messages: {@code FREQ=DAILY;BYHOUR=9 for 8h (UTC)}. */
-    public String words() {
+    public String describe() {
         return rule + " for " + Durations.shown(length) + " (" + zone + ")";
     }
 

@@ -19,7 +19,7 @@ public record Approver(String text) {
     }
 
     /** Whether this entry matches the user, comparing names exactly. */
-    public boolean is(String id, Collection<String> groups) {
+    public boolean matches(String id, Collection<String> groups) {
         return is(id, groups, String::equals, String::equals);
     }
 

@@ -25,9 +25,9 @@ import java.util.stream.Stream;
  */
 public record Authorship(Map<String, Message> users, List<Message> unknown) {
     /** The committer addresses that hosting platforms use when a user merges in their web UI. */
-    private static final Set<String> PLATFORMS = Set.of("noreply@github.com");
+    private static final Set<String> PLATFORM_COMMITTERS = Set.of("noreply@github.com");
 
-    private static final int SHORT = 12;
+    private static final int SHORT_ID_LENGTH = 12;
 
     public Authorship {
         users = Collections.unmodifiableMap(new LinkedHashMap<>(users));
@@ -35,30 +35,31 @@ public record Authorship(Map<String, Message> users, List<Message> unknown) {
     }
 
     /** @param known maps a commit author to local users */
-    public static Authorship of(SourceHistory trail, Function<CommitAuthor, Identity> known) {
+    public static Authorship of(SourceHistory history, Function<CommitAuthor, Identity> known) {
         Map<String, Message> users = new LinkedHashMap<>();
         Set<Message> unknown = new LinkedHashSet<>();
-        for (CommitHistory checkout : trail.checkouts()) {
-            for (Commit commit : fresh(checkout, trail, unknown)) {
+        for (CommitHistory checkout : history.checkouts()) {
+            for (Commit commit : undeployedCommits(checkout, history, unknown)) {
                 for (CommitAuthor person : people(commit)) {
-                    Identity who = known.apply(person);
-                    who.users()
+                    Identity identity = known.apply(person);
+                    identity.users()
                             .forEach(user -> users.putIfAbsent(
-                                    user, Message.of("briefing.committed", "committed {0}", brief(commit.id()))));
-                    if (!who.sure()) {
-                        unknown.add(Message.of("briefing.unknown-author", "{0} is no known user here", person.words()));
+                                    user, Message.of("briefing.committed", "committed {0}", shortId(commit.id()))));
+                    if (!identity.verified()) {
+                        unknown.add(
+                                Message.of("briefing.unknown-author", "{0} is no known user here", person.describe()));
                     }
                 }
             }
         }
-        if (trail.checkouts().isEmpty()) {
-            logged(trail, users, unknown);
+        if (history.checkouts().isEmpty()) {
+            addChangelogAuthors(history, users, unknown);
         } else {
             // An image built from the deployed commit, or labelled by the same base image, has no new commits.
-            trail.made()
-                    .filter(commit -> !trail.running().contains(commit))
-                    .filter(commit -> trail.checkouts().stream().noneMatch(checkout -> checkout.has(commit)))
-                    .ifPresent(commit -> unknown.add(Message.plain("the image was made from commit " + brief(commit)
+            history.imageCommit()
+                    .filter(commit -> !history.running().contains(commit))
+                    .filter(commit -> history.checkouts().stream().noneMatch(checkout -> checkout.has(commit)))
+                    .ifPresent(commit -> unknown.add(Message.plain("the image was made from commit " + shortId(commit)
                             + ", which was checked out neither in this run nor in one that started it")));
         }
         return new Authorship(users, List.copyOf(unknown));
@@ -67,39 +68,39 @@ public record Authorship(Map<String, Message> users, List<Message> unknown) {
     /**
      * Returns the commits that are not deployed yet, or only the newest commit if the checkout cannot determine them.
      */
-    private static List<Commit> fresh(CommitHistory checkout, SourceHistory trail, Set<Message> unknown) {
+    private static List<Commit> undeployedCommits(CommitHistory checkout, SourceHistory history, Set<Message> unknown) {
         if (!checkout.problem().isEmpty() || checkout.commits().isEmpty()) {
             unknown.add(Message.plain("the commits of " + name(checkout) + " could not be read"
                     + (checkout.problem().isEmpty() ? "" : ": " + checkout.problem())));
             return List.of();
         }
-        List<String> before = trail.running().stream().filter(checkout::has).toList();
+        List<String> before = history.running().stream().filter(checkout::has).toList();
         if (!before.isEmpty()) {
-            Set<Commit> fresh = new LinkedHashSet<>();
+            Set<Commit> newCommits = new LinkedHashSet<>();
             for (String each : before) {
                 CommitHistory.Since since = checkout.since(each);
-                fresh.addAll(since.commits());
+                newCommits.addAll(since.commits());
                 if (!since.unknown().isEmpty()) {
                     unknown.add(Message.plain(since.unknown()));
                 }
             }
-            return new ArrayList<>(fresh);
+            return new ArrayList<>(newCommits);
         }
-        if (trail.running().isEmpty() && trail.logged().isPresent()) {
+        if (history.running().isEmpty() && history.logged().isPresent()) {
             Set<String> ids = new LinkedHashSet<>();
-            trail.logged().get().forEach(commit -> ids.add(commit.id()));
+            history.logged().get().forEach(commit -> ids.add(commit.id()));
             return checkout.commits().stream()
                     .filter(commit -> ids.contains(commit.id()))
                     .toList();
         }
         unknown.add(Message.plain("which commit of " + name(checkout) + " runs now is not known"
-                + (trail.running().isEmpty() ? "" : ", or not in the checkout: " + checkout.cut())));
+                + (history.running().isEmpty() ? "" : ", or not in the checkout: " + checkout.truncationReason())));
         return checkout.commits().subList(0, 1);
     }
 
     /** Without a Git checkout, falls back to the Jenkins changelog of another version control system. */
-    private static void logged(SourceHistory trail, Map<String, Message> users, Set<Message> unknown) {
-        List<LoggedCommit> logged = trail.logged().orElse(List.of());
+    private static void addChangelogAuthors(SourceHistory history, Map<String, Message> users, Set<Message> unknown) {
+        List<LoggedCommit> logged = history.logged().orElse(List.of());
         if (logged.isEmpty()) {
             unknown.add(
                     Message.plain("what is released was checked out neither in this run nor in one that started it"));
@@ -108,11 +109,11 @@ public record Authorship(Map<String, Message> users, List<Message> unknown) {
             commit.user()
                     .ifPresentOrElse(
                             user -> users.putIfAbsent(
-                                    user, Message.of("briefing.committed", "committed {0}", brief(commit.id()))),
+                                    user, Message.of("briefing.committed", "committed {0}", shortId(commit.id()))),
                             () -> unknown.add(Message.of(
                                     "briefing.unknown-author",
                                     "{0} is no known user here",
-                                    "who committed " + brief(commit.id()))));
+                                    "who committed " + shortId(commit.id()))));
         }
     }
 
@@ -120,7 +121,7 @@ public record Authorship(Map<String, Message> users, List<Message> unknown) {
         if (commit.parents().size() > 1) {
             return List.of();
         }
-        boolean platform = PLATFORMS.contains(commit.committer().email());
+        boolean platform = PLATFORM_COMMITTERS.contains(commit.committer().email());
         return Stream.concat(
                         platform ? Stream.of(commit.author()) : Stream.of(commit.author(), commit.committer()),
                         commit.others().stream())
@@ -132,7 +133,7 @@ public record Authorship(Map<String, Message> users, List<Message> unknown) {
         return checkout.source().isEmpty() ? "a checkout" : checkout.source();
     }
 
-    private static String brief(String id) {
-        return id.substring(0, Math.min(SHORT, id.length()));
+    private static String shortId(String id) {
+        return id.substring(0, Math.min(SHORT_ID_LENGTH, id.length()));
     }
 }

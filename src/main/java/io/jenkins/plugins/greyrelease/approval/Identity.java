@@ -8,7 +8,7 @@ import java.util.Set;
  * @param users the ids of all candidates; none of them may approve the change
  * @param sure whether the match rests on data that users cannot forge in a commit or in their own settings
  */
-public record Identity(Set<String> users, boolean sure) {
+public record Identity(Set<String> users, boolean verified) {
     public Identity {
         users = Set.copyOf(users);
     }

@@ -12,7 +12,7 @@ import java.util.Optional;
 public record RecordedVote(Vote vote, Optional<Message> objection) {
 
     /** The objection in English. */
-    public Optional<String> refused() {
+    public Optional<String> objectionText() {
         return objection.map(Message::text);
     }
 }

@@ -17,7 +17,7 @@ public record SourceHistory(
         List<CommitHistory> checkouts,
         List<String> running,
         Optional<List<LoggedCommit>> logged,
-        Optional<String> made) {
+        Optional<String> imageCommit) {
     public SourceHistory {
         checkouts = List.copyOf(checkouts);
         running = List.copyOf(running);

@@ -15,7 +15,7 @@ import java.time.Instant;
  */
 public record Vote(String person, boolean yes, Instant at, String comment, String from, VoteSubject ballot) {
     /** In characters. Comments are stored in full in the release record, which has limited space. */
-    public static final int LONGEST_COMMENT = 2000;
+    public static final int MAX_COMMENT_LENGTH = 2000;
 
     /** Values of {@link #from} are stored and identify a vote, so never reword them. */
     public static final String PAGE = "page";
@@ -33,9 +33,9 @@ public record Vote(String person, boolean yes, Instant at, String comment, Strin
 
     /** Truncates a comment from an origin where an overlong comment cannot be rejected. */
     public static String shortened(String comment) {
-        return comment.length() <= LONGEST_COMMENT
+        return comment.length() <= MAX_COMMENT_LENGTH
                 ? comment
-                : comment.substring(0, LONGEST_COMMENT) + "… (" + comment.length() + " characters)";
+                : comment.substring(0, MAX_COMMENT_LENGTH) + "… (" + comment.length() + " characters)";
     }
 
     /** Returns a message such as {@code alice said yes}. */

@@ -16,8 +16,8 @@ import java.util.Optional;
  * carol is bob's delegate. Approvals from alice and carol count as two. If bob then approves too, the count remains
  * two, because carol no longer represents anyone.
  */
-record VoteCounter(ApprovalRules rules, VoteSubject ballot, ApproverDirectory people) {
-    private static final int MOST_REASONS = 5;
+record VoteCounter(ApprovalRules rules, VoteSubject ballot, ApproverDirectory directory) {
+    private static final int MAX_REASONS = 5;
 
     /**
      * Computes the outcome of the votes.
@@ -31,7 +31,7 @@ record VoteCounter(ApprovalRules rules, VoteSubject ballot, ApproverDirectory pe
         if (no.isPresent()) {
             return new ApprovalOutcome.Rejected(no.get());
         }
-        List<String> by = List.copyOf(seats(valid).values());
+        List<String> by = List.copyOf(votersByApprover(valid).values());
         int yes = by.size();
         int needed = needed();
         if (deadline.filter(end -> !now.isBefore(end)).isPresent()) {
@@ -40,10 +40,10 @@ record VoteCounter(ApprovalRules rules, VoteSubject ballot, ApproverDirectory pe
         if (yes < needed) {
             return new ApprovalOutcome.Open(yes, needed, Optional.empty());
         }
-        boolean open = rules.window().map(window -> window.open(now)).orElse(true);
+        boolean open = rules.window().map(window -> window.isOpen(now)).orElse(true);
         return open
                 ? new ApprovalOutcome.Approved(by)
-                : new ApprovalOutcome.Open(yes, needed, rules.window().flatMap(window -> window.opens(now)));
+                : new ApprovalOutcome.Open(yes, needed, rules.window().flatMap(window -> window.nextOpening(now)));
     }
 
     /** The objection to a vote whose subject has changed. */
@@ -52,20 +52,20 @@ record VoteCounter(ApprovalRules rules, VoteSubject ballot, ApproverDirectory pe
     }
 
     private int needed() {
-        return rules.quorum() + (oneMore().isPresent() ? 1 : 0);
+        return rules.quorum() + (extraVoteReason().isPresent() ? 1 : 0);
     }
 
     /**
      * Returns the reason why one approval more than the quorum is required, or empty if the quorum is enough. The extra
      * vote is needed if an unidentified author could be among those who approve.
      */
-    Optional<Message> oneMore() {
-        List<Message> unknown = rules.separateDuties() ? people.unknownAuthors() : List.of();
+    Optional<Message> extraVoteReason() {
+        List<Message> unknown = rules.separateDuties() ? directory.unknownAuthors() : List.of();
         if (unknown.isEmpty()) {
             return Optional.empty();
         }
-        int more = unknown.size() - MOST_REASONS;
-        List<Message> reasons = new ArrayList<>(unknown.subList(0, Math.min(MOST_REASONS, unknown.size())));
+        int more = unknown.size() - MAX_REASONS;
+        List<Message> reasons = new ArrayList<>(unknown.subList(0, Math.min(MAX_REASONS, unknown.size())));
         if (more > 0) {
             reasons.add(Message.of("briefing.more", "and {0} more", more));
         }
@@ -83,14 +83,14 @@ record VoteCounter(ApprovalRules rules, VoteSubject ballot, ApproverDirectory pe
             return changed.map(VoteCounter::outdated);
         }
         if (!vote.yes()) {
-            return entitled(vote.person()) || people.mayStop(vote.person())
+            return entitled(vote.person()) || directory.mayStop(vote.person())
                     ? Optional.empty()
                     : Optional.of(Message.of("approval.not-approver", "{0} is not among the approvers", vote.person()));
         }
         if (!entitled(vote.person())) {
             return Optional.of(Message.of("approval.not-approver", "{0} is not among the approvers", vote.person()));
         }
-        Optional<Message> involved = rules.separateDuties() ? people.involved(vote.person()) : Optional.empty();
+        Optional<Message> involved = rules.separateDuties() ? directory.involved(vote.person()) : Optional.empty();
         if (involved.isPresent()) {
             return Optional.of(
                     Message.of("approval.involved", "{0} {1}, and duties are separate", vote.person(), involved.get()));
@@ -104,8 +104,8 @@ record VoteCounter(ApprovalRules rules, VoteSubject ballot, ApproverDirectory pe
     private List<Vote> valid(List<RecordedVote> casts) {
         Map<String, Vote> last = new LinkedHashMap<>();
         for (RecordedVote cast : casts) {
-            if (cast.refused().isEmpty() && objection(cast.vote()).isEmpty()) {
-                last.put(people.key(cast.vote().person()), cast.vote());
+            if (cast.objectionText().isEmpty() && objection(cast.vote()).isEmpty()) {
+                last.put(directory.key(cast.vote().person()), cast.vote());
             }
         }
         return List.copyOf(last.values());
@@ -115,29 +115,29 @@ record VoteCounter(ApprovalRules rules, VoteSubject ballot, ApproverDirectory pe
      * Maps each represented approver to the voter. Direct votes are assigned first, then delegates fill in for the
      * remaining approvers.
      */
-    private Map<String, String> seats(List<Vote> valid) {
-        Map<String, String> seats = new LinkedHashMap<>();
+    private Map<String, String> votersByApprover(List<Vote> valid) {
+        Map<String, String> voters = new LinkedHashMap<>();
         List<Vote> delegates = new ArrayList<>();
         for (Vote vote : valid) {
-            if (people.isOneOf(vote.person(), rules.approvers())) {
-                seats.put(people.key(vote.person()), vote.person());
+            if (directory.isOneOf(vote.person(), rules.approvers())) {
+                voters.put(directory.key(vote.person()), vote.person());
             } else {
                 delegates.add(vote);
             }
         }
         for (Vote vote : delegates) {
-            principals(people.key(vote.person())).stream()
-                    .filter(principal -> !seats.containsKey(people.key(principal)))
+            principals(directory.key(vote.person())).stream()
+                    .filter(principal -> !voters.containsKey(directory.key(principal)))
                     .findFirst()
-                    .ifPresent(principal -> seats.put(people.key(principal), vote.person() + " for " + principal));
+                    .ifPresent(principal -> voters.put(directory.key(principal), vote.person() + " for " + principal));
         }
-        return seats;
+        return voters;
     }
 
     private boolean entitled(String person) {
-        return people.admits(person)
-                && (people.isOneOf(person, rules.approvers())
-                        || !principals(people.key(person)).isEmpty());
+        return directory.admits(person)
+                && (directory.isOneOf(person, rules.approvers())
+                        || !principals(directory.key(person)).isEmpty());
     }
 
     /**
@@ -146,11 +146,11 @@ record VoteCounter(ApprovalRules rules, VoteSubject ballot, ApproverDirectory pe
      */
     private List<String> principals(String delegate) {
         return rules.delegates().entrySet().stream()
-                .filter(each -> people.key(each.getValue()).equals(delegate))
+                .filter(each -> directory.key(each.getValue()).equals(delegate))
                 .map(Map.Entry::getKey)
-                .filter(principal -> people.admits(principal) && people.isOneOf(principal, rules.approvers()))
+                .filter(principal -> directory.admits(principal) && directory.isOneOf(principal, rules.approvers()))
                 .filter(principal ->
-                        !rules.separateDuties() || people.involved(principal).isEmpty())
+                        !rules.separateDuties() || directory.involved(principal).isEmpty())
                 .toList();
     }
 }

@@ -21,7 +21,7 @@ public record VoteSubject(String release, String app, String plan, String image,
     /** The subject of an approval outside any release. */
     public static final VoteSubject NONE = new VoteSubject("", "", "", "", "", "");
 
-    private static final int MOST_NAMED = 10;
+    private static final int MAX_LISTED_CLUSTERS = 10;
 
     /** Whether the approval is part of a release. */
     public boolean ofRelease() {
@@ -58,7 +58,7 @@ public record VoteSubject(String release, String app, String plan, String image,
      * Returns text such as {@code batch 1/3 of cart in gd9-a, image …, plan 3f9a0b12c4d5}, or an empty string outside a
      * release.
      */
-    public String words() {
+    public String describe() {
         return message().text();
     }
 
@@ -78,10 +78,10 @@ public record VoteSubject(String release, String app, String plan, String image,
 
     private String clusters() {
         String[] names = cluster.split(" ");
-        return names.length <= MOST_NAMED
+        return names.length <= MAX_LISTED_CLUSTERS
                 ? cluster
-                : String.join(" ", Arrays.asList(names).subList(0, MOST_NAMED)) + " and " + (names.length - MOST_NAMED)
-                        + " more clusters";
+                : String.join(" ", Arrays.asList(names).subList(0, MAX_LISTED_CLUSTERS)) + " and "
+                        + (names.length - MAX_LISTED_CLUSTERS) + " more clusters";
     }
 
     private static Message name(String part) {

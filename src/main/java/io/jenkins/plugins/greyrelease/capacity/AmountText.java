@@ -51,10 +51,11 @@ public final class AmountText {
     }
 
     /** Returns text such as {@code CPU 69 %, memory 9 %}, or an empty string if unknown. */
-    public static String percents(Amounts parts) {
-        return parts.cpu() == 0 && parts.memory() == 0
+    public static String percents(Amounts fractions) {
+        return fractions.cpu() == 0 && fractions.memory() == 0
                 ? ""
-                : "CPU " + decimal(100 * parts.cpu(), 0) + " %, memory " + decimal(100 * parts.memory(), 0) + " %";
+                : "CPU " + decimal(100 * fractions.cpu(), 0) + " %, memory " + decimal(100 * fractions.memory(), 0)
+                        + " %";
     }
 
     private static String decimal(double value, int places) {

@@ -44,7 +44,7 @@ public record AppAdvice(
         AdviceBasis basis,
         DayProfile day) {
     /** The data must cover at least one full day and night. */
-    private static final int LEAST_HOURS = 24;
+    private static final int MIN_HOURS = 24;
 
     public AppAdvice {
         clusters = List.copyOf(clusters);
@@ -56,12 +56,12 @@ public record AppAdvice(
     /** An app in one cluster. */
     record Place(String cluster, DeployedApp app, AppUsage usage, NodeUsage nodes) {}
 
-    /** @param places one for each cluster that runs the app; not empty */
-    static AppAdvice of(Week week, ZoneId zone, List<Place> places) {
-        AppKey key = places.get(0).app().key();
-        List<String> clusters = places.stream().map(Place::cluster).toList();
-        int pods = places.stream().mapToInt(each -> each.app().pods()).sum();
-        List<String> gaps = gaps(places);
+    /** @param deployments one for each cluster that runs the app; not empty */
+    static AppAdvice of(Week week, ZoneId zone, List<Place> deployments) {
+        AppKey key = deployments.get(0).app().key();
+        List<String> clusters = deployments.stream().map(Place::cluster).toList();
+        int pods = deployments.stream().mapToInt(each -> each.app().pods()).sum();
+        List<String> gaps = gaps(deployments);
         if (!gaps.isEmpty()) {
             return new AppAdvice(
                     key,
@@ -73,50 +73,54 @@ public record AppAdvice(
                     Amounts.NONE,
                     gaps,
                     List.of(),
-                    AdviceBasis.of(places, List.of()),
+                    AdviceBasis.of(deployments, List.of()),
                     DayProfile.NONE);
         }
         Map<String, ContainerUsage> usage = new LinkedHashMap<>();
-        places.forEach(each ->
-                each.usage().containers().forEach((name, used) -> usage.merge(name, used, ContainerUsage::and)));
-        List<ContainerAdvice> containers = containers(places, usage);
-        AdviceBasis basis = AdviceBasis.of(places, containers);
-        List<String> scaledBy = scaledBy(places, containers);
+        deployments.forEach(each ->
+                each.usage().containers().forEach((name, used) -> usage.merge(name, used, ContainerUsage::merge)));
+        List<ContainerAdvice> containers = containers(deployments, usage);
+        AdviceBasis basis = AdviceBasis.of(deployments, containers);
+        List<String> scaledBy = scaledBy(deployments, containers);
         Change change = new Change();
-        places.forEach(each -> change.add(each.app(), containers));
+        deployments.forEach(each -> change.add(each.app(), containers));
         return new AppAdvice(
                 key,
                 clusters,
                 pods,
-                kind(places, usage.values()),
+                kind(deployments, usage.values()),
                 containers,
                 change.saved,
                 change.needed,
-                remarks(week, zone, places, usage, scaledBy, basis),
+                remarks(week, zone, deployments, usage, scaledBy, basis),
                 scaledBy,
                 basis,
-                DayProfile.of(week, sum(places), zone));
+                DayProfile.of(week, sum(deployments), zone));
     }
 
-    private static List<ContainerAdvice> containers(List<Place> places, Map<String, ContainerUsage> usage) {
-        boolean guaranteed = places.stream().anyMatch(each -> each.app().guaranteed());
-        return names(places)
+    private static List<ContainerAdvice> containers(List<Place> deployments, Map<String, ContainerUsage> usage) {
+        boolean guaranteed = deployments.stream().anyMatch(each -> each.app().guaranteed());
+        return names(deployments)
                 .filter(name ->
-                        usage.containsKey(name) && unmeasured(places, name).isEmpty())
+                        usage.containsKey(name) && unmeasured(deployments, name).isEmpty())
                 .map(name -> ContainerAdvice.of(
-                        name, had(places, name), usage.get(name), killedAt(places, name), guaranteed))
+                        name,
+                        currentResources(deployments, name),
+                        usage.get(name),
+                        killedAt(deployments, name),
+                        guaranteed))
                 .toList();
     }
 
-    private static Stream<String> names(List<Place> places) {
-        return places.stream()
+    private static Stream<String> names(List<Place> deployments) {
+        return deployments.stream()
                 .flatMap(each -> each.app().containers().keySet().stream())
                 .distinct();
     }
 
     /** The clusters that run the container without reporting its memory. A missing series must not count as zero. */
-    private static List<String> unmeasured(List<Place> places, String container) {
-        return places.stream()
+    private static List<String> unmeasured(List<Place> deployments, String container) {
+        return deployments.stream()
                 .filter(each -> each.app().pods() > 0 && each.app().containers().containsKey(container))
                 .filter(each -> each.usage()
                                 .containers()
@@ -128,8 +132,8 @@ public record AppAdvice(
     }
 
     /** Returns the highest memory limit at which the container was OOM-killed, or infinity if unknown. */
-    private static double killedAt(List<Place> places, String container) {
-        return places.stream()
+    private static double killedAt(List<Place> deployments, String container) {
+        return deployments.stream()
                 .flatMap(place -> place.usage().killedIn().getOrDefault(container, Set.of()).stream()
                         .map(version -> place.app().versions().memoryLimits().getOrDefault(version, Map.of())))
                 .mapToDouble(limits -> limits.getOrDefault(container, 0.0))
@@ -139,45 +143,51 @@ public record AppAdvice(
     }
 
     /** Returns the reasons for giving no advice. A cluster without data may need more than the others. */
-    private static List<String> gaps(List<Place> places) {
+    private static List<String> gaps(List<Place> deployments) {
         List<String> gaps = new ArrayList<>();
-        for (Place each : places) {
+        for (Place each : deployments) {
             if (each.app().pods() > 0 && each.usage().containers().isEmpty()) {
                 gaps.add("no metrics of its pods in " + each.cluster());
-            } else if (each.app().pods() > 0 && each.usage().known() < LEAST_HOURS) {
-                gaps.add("only " + each.usage().known() + " hours of metrics in " + each.cluster() + ", " + LEAST_HOURS
-                        + " are needed");
+            } else if (each.app().pods() > 0 && each.usage().hoursWithData() < MIN_HOURS) {
+                gaps.add("only " + each.usage().hoursWithData() + " hours of metrics in " + each.cluster() + ", "
+                        + MIN_HOURS + " are needed");
             }
         }
-        if (places.stream().allMatch(each -> each.app().pods() == 0)) {
+        if (deployments.stream().allMatch(each -> each.app().pods() == 0)) {
             gaps.add("it has no pods");
         }
         return gaps;
     }
 
-    private static List<Resources> had(List<Place> places, String container) {
-        return places.stream()
+    private static List<Resources> currentResources(List<Place> deployments, String container) {
+        return deployments.stream()
                 .map(each -> each.app().containers().get(container))
                 .filter(Objects::nonNull)
                 .toList();
     }
 
-    private static AppKind kind(List<Place> places, Collection<ContainerUsage> used) {
+    private static AppKind kind(List<Place> deployments, Collection<ContainerUsage> used) {
         Amounts pod = used.stream()
                 .map(each -> new Amounts(each.cpu(), each.memory()))
                 .reduce(Amounts.NONE, Amounts::plus);
         return AppKind.of(
                 pod,
-                places.stream().mapToDouble(each -> each.usage().cpuSeconds()).sum(),
+                deployments.stream()
+                        .mapToDouble(each -> each.usage().cpuSeconds())
+                        .sum(),
                 used.stream().mapToDouble(ContainerUsage::disk).sum(),
-                places.stream().mapToInt(each -> each.usage().known()).max().orElse(0) * 3600.0,
-                places.get(0).nodes().memoryOfACore());
+                deployments.stream()
+                                .mapToInt(each -> each.usage().hoursWithData())
+                                .max()
+                                .orElse(0)
+                        * 3600.0,
+                deployments.get(0).nodes().memoryPerCore());
     }
 
-    private static List<Double> sum(List<Place> places) {
+    private static List<Double> sum(List<Place> deployments) {
         double[] hours = new double[Week.HOURS];
         Arrays.fill(hours, Double.NaN);
-        for (Place each : places) {
+        for (Place each : deployments) {
             for (int i = 0; i < hours.length; i++) {
                 double cores = each.usage().hours().get(i);
                 if (!Double.isNaN(cores)) {
@@ -191,7 +201,7 @@ public record AppAdvice(
     private static List<String> remarks(
             Week week,
             ZoneId zone,
-            List<Place> places,
+            List<Place> deployments,
             Map<String, ContainerUsage> usage,
             List<String> scaledBy,
             AdviceBasis basis) {
@@ -199,10 +209,10 @@ public record AppAdvice(
         if (basis.losesGuarantee()) {
             remarks.add("lower requests alone would change the QoS class from Guaranteed to Burstable");
         }
-        names(places)
-                .filter(name -> !unmeasured(places, name).isEmpty())
+        names(deployments)
+                .filter(name -> !unmeasured(deployments, name).isEmpty())
                 .forEach(name -> remarks.add("no memory metrics of container " + name + " in "
-                        + String.join(", ", unmeasured(places, name))));
+                        + String.join(", ", unmeasured(deployments, name))));
         usage.forEach((name, used) -> {
             if (used.killed() > 0) {
                 remarks.add(name + " was killed " + CountText.times(used.killed()) + " for too little memory");
@@ -210,7 +220,7 @@ public record AppAdvice(
                 remarks.add(name + " restarted " + CountText.times(used.restarts()));
             }
         });
-        List<Instant> versions = places.stream()
+        List<Instant> versions = deployments.stream()
                 .flatMap(each -> each.usage().versions().stream())
                 .sorted()
                 .toList();
@@ -220,10 +230,10 @@ public record AppAdvice(
                     .format(newest.atZone(zone));
             remarks.add("its newest pods are of a version from " + when + "; the figures are of all versions");
         }
-        places.stream()
-                .filter(each -> each.app().pods() > 0 && each.usage().known() < Week.HOURS)
-                .forEach(each -> remarks.add(
-                        "metrics of " + each.usage().known() + " of " + Week.HOURS + " hours in " + each.cluster()));
+        deployments.stream()
+                .filter(each -> each.app().pods() > 0 && each.usage().hoursWithData() < Week.HOURS)
+                .forEach(each -> remarks.add("metrics of " + each.usage().hoursWithData() + " of " + Week.HOURS
+                        + " hours in " + each.cluster()));
         if (!scaledBy.isEmpty()) {
             remarks.add("its autoscaler goes by percent of the requested " + String.join(" and ", scaledBy)
                     + ": another request changes the number of pods; change its target too");
@@ -231,8 +241,8 @@ public record AppAdvice(
         return remarks;
     }
 
-    private static List<String> scaledBy(List<Place> places, List<ContainerAdvice> containers) {
-        return places.stream()
+    private static List<String> scaledBy(List<Place> deployments, List<ContainerAdvice> containers) {
+        return deployments.stream()
                 .flatMap(each -> each.app().scaledBy().stream())
                 .distinct()
                 .filter(resource -> containers.stream()
@@ -247,19 +257,20 @@ public record AppAdvice(
 
         void add(DeployedApp app, List<ContainerAdvice> containers) {
             for (ContainerAdvice each : containers) {
-                Resources had = app.containers().get(each.name());
-                if (had != null) {
-                    Amounts less = new Amounts(
+                Resources current = app.containers().get(each.name());
+                if (current != null) {
+                    Amounts reduction = new Amounts(
                                     each.cpu().changes()
-                                            ? had.requests().cpu() - each.cpu().advised()
+                                            ? current.requests().cpu()
+                                                    - each.cpu().advised()
                                             : 0,
                                     each.memory().changes()
-                                            ? had.requests().memory()
+                                            ? current.requests().memory()
                                                     - each.memory().advised()
                                             : 0)
                             .times(app.pods());
-                    saved = saved.plus(new Amounts(Math.max(0, less.cpu()), Math.max(0, less.memory())));
-                    needed = needed.plus(new Amounts(Math.max(0, -less.cpu()), Math.max(0, -less.memory())));
+                    saved = saved.plus(new Amounts(Math.max(0, reduction.cpu()), Math.max(0, reduction.memory())));
+                    needed = needed.plus(new Amounts(Math.max(0, -reduction.cpu()), Math.max(0, -reduction.memory())));
                 }
             }
         }

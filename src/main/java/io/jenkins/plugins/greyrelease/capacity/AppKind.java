@@ -9,17 +9,17 @@ public enum AppKind {
     /** The threshold in bytes of disk I/O per CPU second. CPU-bound work rarely reaches it. */
     private static final double DISK_BOUND = 20e6;
     /** In bytes of disk I/O per second, over all pods. A lower rate is negligible for a disk. */
-    private static final double LEAST_DISK = 1e6;
+    private static final double MIN_DISK_RATE = 1e6;
 
-    private final String words;
+    private final String description;
 
-    AppKind(String words) {
-        this.words = words;
+    AppKind(String description) {
+        this.description = description;
     }
 
     /** The display name, as used before "-bound". */
-    public String words() {
-        return words;
+    public String describe() {
+        return description;
     }
 
     /**
@@ -32,12 +32,12 @@ public enum AppKind {
      * @param cpuSeconds the CPU time of all pods during the period
      * @param disk the bytes of disk I/O of all pods during the period
      * @param seconds the length of the period
-     * @param memoryOfACore the nodes' memory per core, in bytes
+     * @param memoryPerCore the nodes' memory per core, in bytes
      */
-    static AppKind of(Amounts pod, double cpuSeconds, double disk, double seconds, double memoryOfACore) {
-        if (disk > LEAST_DISK * seconds && disk > DISK_BOUND * cpuSeconds) {
+    static AppKind of(Amounts pod, double cpuSeconds, double disk, double seconds, double memoryPerCore) {
+        if (disk > MIN_DISK_RATE * seconds && disk > DISK_BOUND * cpuSeconds) {
             return DISK;
         }
-        return pod.cpu() * memoryOfACore > pod.memory() ? CPU : MEMORY;
+        return pod.cpu() * memoryPerCore > pod.memory() ? CPU : MEMORY;
     }
 }

@@ -32,7 +32,7 @@ public record AppUsage(
     }
 
     /** Returns the number of hours with data. */
-    public int known() {
+    public int hoursWithData() {
         return (int) hours.stream().filter(cores -> !cores.isNaN()).count();
     }
 

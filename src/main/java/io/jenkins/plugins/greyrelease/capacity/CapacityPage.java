@@ -52,7 +52,7 @@ import java.util.stream.Collectors;
 public final class CapacityPage {
     private static final String USED = "#0b62c4";
     private static final String REQUESTED = "#b7c0c9";
-    private static final int BAR = 110;
+    private static final int BAR_WIDTH = 110;
 
     private final CapacityReport report;
 
@@ -113,7 +113,8 @@ public final class CapacityPage {
         if (!report.missing().isEmpty()) {
             all.add(section(
                     h2("Missing clusters"),
-                    ul().withClass("missing").with(each(report.missing(), (name, why) -> li(name + ": " + why)))));
+                    ul().withClass("missing")
+                            .with(each(report.missing(), (name, reason) -> li(name + ": " + reason)))));
         }
         all.add(section(h2("Too small"), apps(small)));
         all.add(section(h2("Clusters"), clusters()));
@@ -125,7 +126,7 @@ public final class CapacityPage {
                 details(
                         summary(CountText.of(unknown.size(), "app") + " without advice"),
                         ul().with(each(
-                                unknown, app -> li(app.app().words() + ": " + String.join("; ", app.remarks())))))));
+                                unknown, app -> li(app.app().describe() + ": " + String.join("; ", app.remarks())))))));
         return all;
     }
 
@@ -146,7 +147,7 @@ public final class CapacityPage {
                             first
                                     ? th().attr("scope", "row")
                                             .with(
-                                                    span(app.app().words()),
+                                                    span(app.app().describe()),
                                                     br(),
                                                     span(CountText.of(app.pods(), "pod") + " in "
                                                                     + String.join(", ", app.clusters()))
@@ -160,35 +161,35 @@ public final class CapacityPage {
                                     .with(
                                             iff(first, br()),
                                             span(first ? AmountText.gibibytes(frees.memory()) + " GiB" : "")),
-                            td(first ? app.kind().words() : ""),
+                            td(first ? app.kind().describe() : ""),
                             td(first ? app.day().busyHours() : "").withClass("amount"),
                             td(first ? String.join("; ", app.remarks()) : "").withClass("remarks")));
         }
         return rows;
     }
 
-    private static ContainerTag<?> amount(ResourceAdvice advice, DoubleFunction<String> words) {
-        double most = Math.max(Math.max(advice.requested(), advice.advised()), 1e-9);
+    private static ContainerTag<?> amount(ResourceAdvice advice, DoubleFunction<String> formatter) {
+        double max = Math.max(Math.max(advice.requested(), advice.advised()), 1e-9);
         return td().withClass("amount")
                 .with(
-                        span(advice.size().words())
-                                .withClass(advice.size().words().replace(' ', '-')),
+                        span(advice.size().describe())
+                                .withClass(advice.size().describe().replace(' ', '-')),
                         span(
                                 advice.changes()
-                                        ? ": " + (advice.requested() == 0 ? "" : words.apply(advice.requested()))
-                                                + " → " + words.apply(advice.advised())
-                                        : ": " + words.apply(advice.requested())),
+                                        ? ": " + (advice.requested() == 0 ? "" : formatter.apply(advice.requested()))
+                                                + " → " + formatter.apply(advice.advised())
+                                        : ": " + formatter.apply(advice.requested())),
                         tag("svg")
-                                .attr("width", BAR)
+                                .attr("width", BAR_WIDTH)
                                 .attr("height", 8)
                                 .attr("role", "img")
-                                .attr("aria-label", "used " + words.apply(advice.used()))
+                                .attr("aria-label", "used " + formatter.apply(advice.used()))
                                 .with(
-                                        Svg.rect(0, 0, 100 * advice.requested() / most, 100, "requested")
+                                        Svg.rect(0, 0, 100 * advice.requested() / max, 100, "requested")
                                                 .attr("fill", REQUESTED),
-                                        Svg.rect(0, 25, 100 * Math.min(1, advice.used() / most), 50, "used")
+                                        Svg.rect(0, 25, 100 * Math.min(1, advice.used() / max), 50, "used")
                                                 .attr("fill", USED)),
-                        span("used " + words.apply(advice.used())).withClass("clusters"));
+                        span("used " + formatter.apply(advice.used())).withClass("clusters"));
     }
 
     private DomContent clusters() {
@@ -203,10 +204,10 @@ public final class CapacityPage {
                         th(cluster.cluster()).attr("scope", "row"),
                         td(nodes.cpu() > 0 ? AmountText.both(nodes) : "not known"),
                         td(
-                                cluster.whole()
+                                cluster.allNamespaces()
                                         ? AmountText.percents(cluster.requested())
                                         : "only some namespaces were read"),
-                        td(cluster.whole() ? AmountText.factors(cluster.overcommit()) : ""),
+                        td(cluster.allNamespaces() ? AmountText.factors(cluster.overcommit()) : ""),
                         td(AmountText.percents(cluster.used())));
     }
 
@@ -221,10 +222,10 @@ public final class CapacityPage {
                         pairs.stream()
                                 .map(pair -> tr().with(
                                                 th(pair.cluster()).attr("scope", "row"),
-                                                td(pair.one().words()),
-                                                td(pair.oneUses().busyHours()),
-                                                td(pair.other().words()),
-                                                td(pair.otherUses().busyHours()),
+                                                td(pair.one().describe()),
+                                                td(pair.oneProfile().busyHours()),
+                                                td(pair.other().describe()),
+                                                td(pair.otherProfile().busyHours()),
                                                 td(AmountText.cores(pair.cores()))))
                                 .collect(Collectors.toList()));
     }

@@ -35,7 +35,7 @@ public record CapacityReport(
      * @param whole whether the workloads cover all namespaces
      * @param usage null if the metrics could not be read
      */
-    record Read(String cluster, ClusterWorkloads workloads, boolean whole, ClusterUsage usage) {}
+    record Read(String cluster, ClusterWorkloads workloads, boolean allNamespaces, ClusterUsage usage) {}
 
     static CapacityReport of(Week week, ZoneId zone, List<Read> read, Map<String, String> missing) {
         Map<AppKey, List<Place>> places = new TreeMap<>();
@@ -73,13 +73,13 @@ public record CapacityReport(
                 read.usage().nodes(),
                 read.workloads().requests(),
                 read.workloads().limits(),
-                read.whole(),
+                read.allNamespaces(),
                 NodeSharing.of(read.cluster(), days));
     }
 
     /** Returns a sort key in cores, converting memory at the typical memory-per-core ratio. */
     private static double weight(Amounts amounts) {
-        return amounts.cpu() + amounts.memory() / NodeUsage.UNKNOWN.memoryOfACore();
+        return amounts.cpu() + amounts.memory() / NodeUsage.UNKNOWN.memoryPerCore();
     }
 
     /** Returns the total resources freed by smaller requests. */

@@ -67,14 +67,14 @@ public record CapacitySurvey(
                                     .map(each -> new Read(
                                             each.getKey(),
                                             each.getValue(),
-                                            namespace.isEmpty() && isWhole(members, each.getKey()),
+                                            namespace.isEmpty() && allowsAllNamespaces(members, each.getKey()),
                                             usages.get(each.getKey())))
                                     .toList(),
                             missing));
         });
     }
 
-    private static boolean isWhole(List<FleetMember> members, String cluster) {
+    private static boolean allowsAllNamespaces(List<FleetMember> members, String cluster) {
         return members.stream()
                 .anyMatch(each ->
                         each.name().equals(cluster) && each.spec().namespaces().isEmpty());
@@ -106,23 +106,23 @@ public record CapacitySurvey(
             Map<String, ClusterWorkloads> workloads,
             Map<String, ClusterUsage> usages,
             Map<String, String> missing) {
-        AtomicReference<HttpFailure> silent = new AtomicReference<>();
+        AtomicReference<HttpFailure> serverFailure = new AtomicReference<>();
         CompletableFuture<Void> all = CompletableFuture.completedFuture(null);
         for (FleetMember member : members) {
-            all = all.thenCompose(before -> silent.get() == null
+            all = all.thenCompose(before -> serverFailure.get() == null
                             ? usage(member, week, workloads)
-                            : CompletableFuture.failedFuture(silent.get()))
+                            : CompletableFuture.failedFuture(serverFailure.get()))
                     .handle((usage, failure) -> {
                         synchronized (usages) {
                             if (failure == null) {
                                 usages.put(member.name(), usage);
                             } else {
-                                missing.put(member.name(), Causes.words(failure));
+                                missing.put(member.name(), Causes.describe(failure));
                             }
                         }
                         // The call was already retried for minutes, and each remaining cluster would wait as long.
                         if (failure != null && Causes.of(failure) instanceof HttpFailure http && http.passing()) {
-                            silent.set(http);
+                            serverFailure.set(http);
                         }
                         return null;
                     });

@@ -14,9 +14,9 @@ import java.util.stream.Stream;
 /** Formats the report as CSV and as a summary for the log. */
 public final class CapacityTable {
     /** The remaining apps appear only in the report files. */
-    private static final int MOST_SHOWN = 20;
+    private static final int MAX_LISTED_APPS = 20;
 
-    private static final List<String> CSV = List.of(
+    private static final List<String> CSV_HEADER = List.of(
             "namespace",
             "app",
             "container",
@@ -40,14 +40,14 @@ public final class CapacityTable {
 
     /** Returns one row per container, and a single row for an app without advice. */
     public static String csv(CapacityReport report) {
-        return Stream.concat(Stream.of(CSV), report.apps().stream().flatMap(app -> rows(app).stream()))
+        return Stream.concat(Stream.of(CSV_HEADER), report.apps().stream().flatMap(app -> rows(app).stream()))
                 .map(row -> row.stream().map(CapacityTable::field).collect(Collectors.joining(",")) + "\r\n")
                 .collect(Collectors.joining());
     }
 
     private static List<List<String>> rows(AppAdvice app) {
         if (app.containers().isEmpty()) {
-            List<String> row = new ArrayList<>(begin(app, ""));
+            List<String> row = new ArrayList<>(leadingColumns(app, ""));
             row.addAll(java.util.Collections.nCopies(12, ""));
             row.add(String.join("; ", app.remarks()));
             return List.of(row);
@@ -55,21 +55,21 @@ public final class CapacityTable {
         return app.containers().stream()
                 .map(each -> {
                     boolean first = each == app.containers().get(0);
-                    List<String> row = new ArrayList<>(begin(app, each.name()));
+                    List<String> row = new ArrayList<>(leadingColumns(app, each.name()));
                     row.addAll(List.of(
                             AmountText.cpu(each.cpu().requested()),
                             AmountText.cpu(each.cpu().used()),
                             AmountText.cpu(each.cpu().advised()),
-                            each.cpu().size().words(),
+                            each.cpu().size().describe(),
                             AmountText.memory(each.memory().requested()),
                             AmountText.memory(each.memory().used()),
                             AmountText.memory(each.memory().advised()),
-                            each.memory().size().words()));
+                            each.memory().size().describe()));
                     // Show the app's total in its first row only, so that the column can be summed.
                     Amounts saved = first ? app.saved().minus(app.needed()) : Amounts.NONE;
                     row.add(AmountText.cores(saved.cpu()));
                     row.add(AmountText.gibibytes(saved.memory()));
-                    row.add(app.kind().words());
+                    row.add(app.kind().describe());
                     row.add(app.day().busyHours());
                     row.add(first ? String.join("; ", app.remarks()) : "");
                     return row;
@@ -77,7 +77,7 @@ public final class CapacityTable {
                 .toList();
     }
 
-    private static List<String> begin(AppAdvice app, String container) {
+    private static List<String> leadingColumns(AppAdvice app, String container) {
         return List.of(
                 app.app().namespace(),
                 app.app().app(),
@@ -98,9 +98,10 @@ public final class CapacityTable {
                         .format(report.week().end().atZone(report.zone()))
                 + ": " + CountText.of(report.apps().size(), "app") + " in "
                 + CountText.of(report.clusters().size(), "cluster"));
-        report.missing().forEach((cluster, why) -> lines.add(cluster + " is missing: " + why));
-        shown("too small", report.tooSmall().toList(), "; they need " + AmountText.both(report.needed()), lines);
-        shown(
+        report.missing().forEach((cluster, reason) -> lines.add(cluster + " is missing: " + reason));
+        appendSection(
+                "too small", report.tooSmall().toList(), "; they need " + AmountText.both(report.needed()), lines);
+        appendSection(
                 "too large",
                 report.tooLarge().toList(),
                 "; smaller requests free " + AmountText.both(report.saved()),
@@ -112,18 +113,18 @@ public final class CapacityTable {
             unknown.stream()
                     .collect(Collectors.groupingBy(
                             app -> String.join("; ", app.remarks()), LinkedHashMap::new, Collectors.toList()))
-                    .forEach((why, apps) -> lines.add("  " + apps.get(0).app().words()
+                    .forEach((why, apps) -> lines.add("  " + apps.get(0).app().describe()
                             + (apps.size() > 1 ? " and " + (apps.size() - 1) + " more" : "") + ": " + why));
         }
-        report.clusters().forEach(each -> lines.addAll(words(each)));
+        report.clusters().forEach(each -> lines.addAll(describe(each)));
         return lines;
     }
 
-    private static void shown(String what, List<AppAdvice> apps, String more, List<String> lines) {
+    private static void appendSection(String what, List<AppAdvice> apps, String more, List<String> lines) {
         lines.add(what + ": " + CountText.of(apps.size(), "app") + (apps.isEmpty() ? "" : more));
-        lines.addAll(changes(apps.subList(0, Math.min(MOST_SHOWN, apps.size()))));
-        if (apps.size() > MOST_SHOWN) {
-            lines.add("  and " + (apps.size() - MOST_SHOWN) + " more");
+        lines.addAll(changes(apps.subList(0, Math.min(MAX_LISTED_APPS, apps.size()))));
+        if (apps.size() > MAX_LISTED_APPS) {
+            lines.add("  and " + (apps.size() - MAX_LISTED_APPS) + " more");
         }
     }
 
@@ -135,7 +136,7 @@ public final class CapacityTable {
             for (ContainerAdvice each : app.containers()) {
                 if (each.changes()) {
                     rows.add(List.of(
-                            "  " + app.app().words(),
+                            "  " + app.app().describe(),
                             each.name(),
                             "CPU " + change(each.cpu(), AmountText::cpu),
                             "memory " + change(each.memory(), AmountText::memory),
@@ -147,21 +148,21 @@ public final class CapacityTable {
         return TextTables.aligned(rows).lines().toList();
     }
 
-    private static String change(ResourceAdvice advice, DoubleFunction<String> words) {
+    private static String change(ResourceAdvice advice, DoubleFunction<String> formatter) {
         return advice.changes()
-                ? (advice.requested() == 0 ? "none" : words.apply(advice.requested())) + " → "
-                        + words.apply(advice.advised())
+                ? (advice.requested() == 0 ? "none" : formatter.apply(advice.requested())) + " → "
+                        + formatter.apply(advice.advised())
                 : "fits";
     }
 
-    private static List<String> words(ClusterAdvice cluster) {
+    private static List<String> describe(ClusterAdvice cluster) {
         List<String> lines = new ArrayList<>();
-        if (cluster.nodes().cores() > 0 && cluster.whole()) {
+        if (cluster.nodes().cores() > 0 && cluster.allNamespaces()) {
             lines.add(cluster.cluster() + ": overcommit factor " + AmountText.factors(cluster.overcommit())
                     + "; of what the nodes have, pods request " + AmountText.percents(cluster.requested())
                     + ", and used in the busiest hour " + AmountText.percents(cluster.used()));
         }
-        cluster.sharing().stream().limit(3).forEach(pair -> lines.add(cluster.cluster() + ": " + pair.words()));
+        cluster.sharing().stream().limit(3).forEach(pair -> lines.add(cluster.cluster() + ": " + pair.describe()));
         return lines;
     }
 }

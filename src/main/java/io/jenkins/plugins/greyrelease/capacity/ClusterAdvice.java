@@ -11,27 +11,32 @@ import java.util.List;
  * @param sharing pairs of apps that could share nodes
  */
 public record ClusterAdvice(
-        String cluster, NodeUsage nodes, Amounts requests, Amounts limits, boolean whole, List<NodeSharing> sharing) {
+        String cluster,
+        NodeUsage nodes,
+        Amounts requests,
+        Amounts limits,
+        boolean allNamespaces,
+        List<NodeSharing> sharing) {
     public ClusterAdvice {
         sharing = List.copyOf(sharing);
     }
 
     /** Returns the ratio of limits to node capacity, or 0 if unknown. */
     public Amounts overcommit() {
-        return partsOfNodes(limits);
+        return fractionOfCapacity(limits);
     }
 
     /** Returns the ratio of requests to node capacity, or 0 if unknown. */
     public Amounts requested() {
-        return partsOfNodes(requests);
+        return fractionOfCapacity(requests);
     }
 
     /** Returns the ratio of usage in the busiest hour to node capacity, or 0 if unknown. */
     public Amounts used() {
-        return partsOfNodes(new Amounts(nodes.coresUsed(), nodes.memoryUsed()));
+        return fractionOfCapacity(new Amounts(nodes.coresUsed(), nodes.memoryUsed()));
     }
 
-    private Amounts partsOfNodes(Amounts amounts) {
+    private Amounts fractionOfCapacity(Amounts amounts) {
         return new Amounts(
                 nodes.cores() > 0 ? amounts.cpu() / nodes.cores() : 0,
                 nodes.memory() > 0 ? amounts.memory() / nodes.memory() : 0);

@@ -42,16 +42,16 @@ public record ClusterUsage(SortedMap<AppKey, AppUsage> apps, NodeUsage nodes) {
         return new ClusterUsage(
                 sum.apps(),
                 new NodeUsage(
-                        most(days, UsageQueries.CORES),
-                        most(days, UsageQueries.MEMORY),
-                        most(days, UsageQueries.CORES_USED),
-                        most(days, UsageQueries.MEMORY_USED)));
+                        maxValue(days, UsageQueries.CORES),
+                        maxValue(days, UsageQueries.MEMORY),
+                        maxValue(days, UsageQueries.CORES_USED),
+                        maxValue(days, UsageQueries.MEMORY_USED)));
     }
 
-    private static double most(List<DayAnswers> days, String what) {
+    private static double maxValue(List<DayAnswers> days, String measure) {
         return days.stream()
                 .flatMap(day -> day.nodes().stream())
-                .filter(series -> what.equals(series.labels().get(UsageQueries.WHAT)))
+                .filter(series -> measure.equals(series.labels().get(UsageQueries.MEASURE_LABEL)))
                 .flatMap(series -> series.values().values().stream())
                 .mapToDouble(value -> value)
                 .max()
@@ -92,7 +92,7 @@ public record ClusterUsage(SortedMap<AppKey, AppUsage> apps, NodeUsage nodes) {
                             .merge(
                                     each.labels().getOrDefault("container", ""),
                                     figure.usage(each.value()),
-                                    ContainerUsage::and));
+                                    ContainerUsage::merge));
                 }
                 if (figure == UsageFigure.KILLED) {
                     app(each.labels()).ifPresent(app -> killedIn.computeIfAbsent(app, none -> new HashMap<>())

@@ -16,76 +16,78 @@ import java.util.function.ToDoubleFunction;
  */
 public record ContainerAdvice(
         String name, ResourceAdvice cpu, ResourceAdvice memory, Amounts limits, boolean sidecar, boolean uneven) {
-    private static final double MORE_MEMORY = 1.15;
-    private static final double MORE_THAN_LIMIT = 1.25;
+    private static final double MEMORY_HEADROOM = 1.15;
+    private static final double OOM_HEADROOM = 1.25;
     /** Absorbs floating-point error: a rate of 0.8 cores may be returned as 0.80000000001. */
-    private static final double NEARLY = 1 - 1e-6;
+    private static final double ROUNDING_TOLERANCE = 1 - 1e-6;
 
-    private static final double LEAST_CPU = 0.01;
+    private static final double MIN_CPU = 0.01;
     static final double MEBIBYTE = 1L << 20;
-    private static final double LEAST_MEMORY = 32 * MEBIBYTE;
+    private static final double MIN_MEMORY = 32 * MEBIBYTE;
 
     /**
-     * @param had the container's current resources in each cluster
+     * @param current the container's current resources in each cluster
      * @param killedAt the highest memory limit at which it was OOM-killed; infinite if unknown
      * @param guaranteed whether the pods have the QoS class Guaranteed in any cluster
      */
     static ContainerAdvice of(
-            String name, Collection<Resources> had, ContainerUsage usage, double killedAt, boolean guaranteed) {
+            String name, Collection<Resources> current, ContainerUsage usage, double killedAt, boolean guaranteed) {
         // A limit that was raised after the OOM kill must not be raised again by each run in the same week.
-        double limit = Math.min(killedAt, most(had, each -> each.limits().memory()));
+        double limit = Math.min(killedAt, maxOf(current, each -> each.limits().memory()));
         double memory = usage.memory();
         boolean killed = usage.killed() > 0 && limit > 0;
-        double needed = killed ? Math.max(memory, limit * MORE_THAN_LIMIT) : memory;
+        double needed = killed ? Math.max(memory, limit * OOM_HEADROOM) : memory;
         ResourceAdvice cpu = ResourceAdvice.of(
-                least(had, Amounts::cpu),
-                most(had, each -> each.requests().cpu()),
+                minRequest(current, Amounts::cpu),
+                maxOf(current, each -> each.requests().cpu()),
                 usage.cpu(),
                 usage.cpu(),
-                guaranteed && outgrowsWholeCores(had, usage)
-                        ? Math.ceil(usage.cpu() * NEARLY)
-                        : roundedUp(usage.cpu(), LEAST_CPU, LEAST_CPU));
+                guaranteed && outgrowsWholeCores(current, usage)
+                        ? Math.ceil(usage.cpu() * ROUNDING_TOLERANCE)
+                        : roundedUp(usage.cpu(), MIN_CPU, MIN_CPU));
         ResourceAdvice bytes = ResourceAdvice.of(
-                least(had, Amounts::memory),
-                most(had, each -> each.requests().memory()),
+                minRequest(current, Amounts::memory),
+                maxOf(current, each -> each.requests().memory()),
                 memory,
                 needed,
-                roundedUp(Math.max(needed, memory * MORE_MEMORY), LEAST_MEMORY, MEBIBYTE));
+                roundedUp(Math.max(needed, memory * MEMORY_HEADROOM), MIN_MEMORY, MEBIBYTE));
         return new ContainerAdvice(
                 name,
                 cpu,
                 bytes,
-                new Amounts(raised(had, Amounts::cpu, cpu), raised(had, Amounts::memory, bytes)),
-                had.stream().anyMatch(Resources::sidecar),
-                had.stream().map(Resources::limits).distinct().count() > 1);
+                new Amounts(raisedLimit(current, Amounts::cpu, cpu), raisedLimit(current, Amounts::memory, bytes)),
+                current.stream().anyMatch(Resources::sidecar),
+                current.stream().map(Resources::limits).distinct().count() > 1);
     }
 
     /** Only whole cores are assigned exclusively, so a larger request must be a whole number too. */
-    private static boolean outgrowsWholeCores(Collection<Resources> had, ContainerUsage usage) {
-        return had.stream().allMatch(each -> each.requests().cpu() % 1 == 0) && least(had, Amounts::cpu) < usage.cpu();
+    private static boolean outgrowsWholeCores(Collection<Resources> current, ContainerUsage usage) {
+        return current.stream().allMatch(each -> each.requests().cpu() % 1 == 0)
+                && minRequest(current, Amounts::cpu) < usage.cpu();
     }
 
     /** Whether an advised request would fall below this limit, which currently equals the request. */
     boolean fallsBelow(Amounts limit) {
-        return cpu.changes() && cpu.advised() < limit.cpu() * NEARLY
-                || memory.changes() && memory.advised() < limit.memory() * NEARLY;
+        return cpu.changes() && cpu.advised() < limit.cpu() * ROUNDING_TOLERANCE
+                || memory.changes() && memory.advised() < limit.memory() * ROUNDING_TOLERANCE;
     }
 
-    private static double least(Collection<Resources> had, ToDoubleFunction<Amounts> which) {
-        return had.stream()
-                .mapToDouble(each -> which.applyAsDouble(each.requests()))
+    private static double minRequest(Collection<Resources> current, ToDoubleFunction<Amounts> selector) {
+        return current.stream()
+                .mapToDouble(each -> selector.applyAsDouble(each.requests()))
                 .min()
                 .orElse(0);
     }
 
-    private static double most(Collection<Resources> had, ToDoubleFunction<Resources> which) {
-        return had.stream().mapToDouble(which).max().orElse(0);
+    private static double maxOf(Collection<Resources> current, ToDoubleFunction<Resources> selector) {
+        return current.stream().mapToDouble(selector).max().orElse(0);
     }
 
     /** Raises the limit if necessary, because Kubernetes rejects a request above the limit. */
-    private static double raised(Collection<Resources> had, ToDoubleFunction<Amounts> which, ResourceAdvice advice) {
-        boolean tooLow = had.stream()
-                .mapToDouble(each -> which.applyAsDouble(each.limits()))
+    private static double raisedLimit(
+            Collection<Resources> current, ToDoubleFunction<Amounts> selector, ResourceAdvice advice) {
+        boolean tooLow = current.stream()
+                .mapToDouble(each -> selector.applyAsDouble(each.limits()))
                 .anyMatch(limit -> limit > 0 && limit < advice.advised());
         return advice.changes() && tooLow ? advice.advised() : 0;
     }
@@ -97,10 +99,10 @@ public record ContainerAdvice(
     /**
      * Rounds up to two significant digits, in multiples of the unit: 1,234 Mi becomes 1,300 Mi.
      *
-     * @param least the minimum result
+     * @param minimum the minimum result
      */
-    static double roundedUp(double value, double least, double unit) {
-        double units = Math.ceil(Math.max(value, least) / unit * NEARLY);
+    static double roundedUp(double value, double minimum, double unit) {
+        double units = Math.ceil(Math.max(value, minimum) / unit * ROUNDING_TOLERANCE);
         double step = Math.pow(10, Math.max(0, Math.floor(Math.log10(units)) - 1));
         return Math.ceil(units / step) * step * unit;
     }

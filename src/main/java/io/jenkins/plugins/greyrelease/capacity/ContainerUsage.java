@@ -13,7 +13,7 @@ public record ContainerUsage(double cpu, double memory, double disk, int restart
     static final ContainerUsage NONE = new ContainerUsage(0, 0, 0, 0, 0);
 
     /** Merges the usage of two days, versions or clusters. */
-    ContainerUsage and(ContainerUsage other) {
+    ContainerUsage merge(ContainerUsage other) {
         return new ContainerUsage(
                 Math.max(cpu, other.cpu),
                 Math.max(memory, other.memory),

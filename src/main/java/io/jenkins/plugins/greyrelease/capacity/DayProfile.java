@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 public record DayProfile(List<Double> cores) {
     private static final int HOURS = 24;
     /** An app has busy hours only if its peak hour uses more than twice the CPU of its quietest hour. */
-    private static final double RHYTHM = 2;
+    private static final double MIN_PEAK_RATIO = 2;
 
     static final DayProfile NONE = new DayProfile(List.of());
 
@@ -51,20 +51,20 @@ public record DayProfile(List<Double> cores) {
 
     /** Whether the usage in this hour is closer to the peak than to the minimum. */
     boolean busy(int hour) {
-        return !cores.isEmpty() && peak() > low() * RHYTHM && cores.get(hour) > (peak() + low()) / 2;
+        return !cores.isEmpty() && peak() > low() * MIN_PEAK_RATIO && cores.get(hour) > (peak() + low()) / 2;
     }
 
-    boolean hasRhythm() {
+    boolean hasDailyPattern() {
         return IntStream.range(0, HOURS).anyMatch(this::busy);
     }
 
     /** Whether the busy hours of the two profiles overlap. */
-    boolean meets(DayProfile other) {
+    boolean overlaps(DayProfile other) {
         return IntStream.range(0, HOURS).anyMatch(hour -> busy(hour) && other.busy(hour));
     }
 
     /** Returns the cores saved if both apps share nodes: the sum of the peaks minus the peak of the sum. */
-    double shared(DayProfile other) {
+    double coresSavedBySharing(DayProfile other) {
         double together = IntStream.range(0, HOURS)
                 .mapToDouble(hour -> cores.get(hour) + other.cores.get(hour))
                 .max()
@@ -76,7 +76,7 @@ public record DayProfile(List<Double> cores) {
      * Returns ranges such as {@code 08–18} or {@code 22–06, 12–13}, or {@code all day} if there is no daily pattern.
      */
     public String busyHours() {
-        if (!hasRhythm()) {
+        if (!hasDailyPattern()) {
             return "all day";
         }
         return String.join(

@@ -14,28 +14,28 @@ import java.util.Set;
  * @param cores the cores saved compared with separate nodes for each app
  */
 public record NodeSharing(
-        String cluster, AppKey one, DayProfile oneUses, AppKey other, DayProfile otherUses, double cores) {
-    private static final double LEAST_CORES = 0.5;
+        String cluster, AppKey one, DayProfile oneProfile, AppKey other, DayProfile otherProfile, double cores) {
+    private static final double MIN_SAVED_CORES = 0.5;
     /**
      * Only the largest apps are compared. Thousands of smaller apps would add minutes of computation for little gain.
      */
-    private static final int MOST_APPS = 1000;
+    private static final int MAX_APPS = 1000;
 
     /**
      * Returns text such as {@code shop/cart (busy 08–18) and shop/report (busy 00–05) may share nodes: 3.5 cores
      * fewer}.
      */
-    public String words() {
-        return one.words() + " (busy " + oneUses.busyHours() + ") and " + other.words() + " (busy "
-                + otherUses.busyHours() + ") may share nodes: " + AmountText.cores(cores) + " cores fewer";
+    public String describe() {
+        return one.describe() + " (busy " + oneProfile.busyHours() + ") and " + other.describe() + " (busy "
+                + otherProfile.busyHours() + ") may share nodes: " + AmountText.cores(cores) + " cores fewer";
     }
 
     /** Returns the pairs with the largest savings, using each app at most once. */
     static List<NodeSharing> of(String cluster, Map<AppKey, DayProfile> apps) {
         List<Map.Entry<AppKey, DayProfile>> all = apps.entrySet().stream()
-                .filter(app -> app.getValue().hasRhythm())
+                .filter(app -> app.getValue().hasDailyPattern())
                 .sorted(Comparator.comparing(app -> -app.getValue().peak()))
-                .limit(MOST_APPS)
+                .limit(MAX_APPS)
                 .toList();
         List<NodeSharing> pairs = new ArrayList<>();
         for (int i = 0; i < all.size(); i++) {
@@ -43,12 +43,17 @@ public record NodeSharing(
             for (int j = i + 1; j < all.size(); j++) {
                 DayProfile other = all.get(j).getValue();
                 // The saving cannot exceed the smaller app's peak.
-                if (other.peak() < LEAST_CORES) {
+                if (other.peak() < MIN_SAVED_CORES) {
                     break;
                 }
-                if (!one.meets(other) && one.shared(other) >= LEAST_CORES) {
+                if (!one.overlaps(other) && one.coresSavedBySharing(other) >= MIN_SAVED_CORES) {
                     pairs.add(new NodeSharing(
-                            cluster, all.get(i).getKey(), one, all.get(j).getKey(), other, one.shared(other)));
+                            cluster,
+                            all.get(i).getKey(),
+                            one,
+                            all.get(j).getKey(),
+                            other,
+                            one.coresSavedBySharing(other)));
                 }
             }
         }

@@ -8,9 +8,9 @@ public record NodeUsage(double cores, double memory, double coresUsed, double me
     static final NodeUsage UNKNOWN = new NodeUsage(0, 0, 0, 0);
 
     /** The typical memory per core in bytes, used if the node capacity is unknown. */
-    private static final double USUAL = 4.0 * (1L << 30);
+    private static final double DEFAULT_MEMORY_PER_CORE = 4.0 * (1L << 30);
 
-    double memoryOfACore() {
-        return cores > 0 && memory > 0 ? memory / cores : USUAL;
+    double memoryPerCore() {
+        return cores > 0 && memory > 0 ? memory / cores : DEFAULT_MEMORY_PER_CORE;
     }
 }

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
  */
 final class PodNames {
     /** Kubernetes truncates a longer prefix before it appends the random suffix. */
-    private static final int LONGEST = 58;
+    private static final int MAX_PREFIX_LENGTH = 58;
 
     private static final Pattern HASH = Pattern.compile("-[bcdfghjklmnpqrstvwxz2456789]{1,10}-?$");
     private static final Pattern RELEASE = Pattern.compile("-[a-z][a-z0-9]{4}$");
@@ -25,23 +25,23 @@ final class PodNames {
         this.deployments = deployments.stream().collect(Collectors.toUnmodifiableSet());
     }
 
-    /** @param beginning the name prefix shared by the pods of one version */
-    Optional<String> deployment(String beginning) {
-        String maker = HASH.matcher(beginning).replaceFirst("");
-        if (deployments.contains(maker)) {
-            return Optional.of(maker);
+    /** @param prefix the name prefix shared by the pods of one version */
+    Optional<String> deployment(String prefix) {
+        String ownerName = HASH.matcher(prefix).replaceFirst("");
+        if (deployments.contains(ownerName)) {
+            return Optional.of(ownerName);
         }
-        String released = RELEASE.matcher(maker).replaceFirst("");
-        if (!maker.equals(beginning) && deployments.contains(released)) {
+        String released = RELEASE.matcher(ownerName).replaceFirst("");
+        if (!ownerName.equals(prefix) && deployments.contains(released)) {
             return Optional.of(released);
         }
-        return beginning.length() < LONGEST ? Optional.empty() : cut(beginning);
+        return prefix.length() < MAX_PREFIX_LENGTH ? Optional.empty() : matchTruncated(prefix);
     }
 
     /** Handles a truncated name, in which the hash may be partial or missing. */
-    private Optional<String> cut(String beginning) {
+    private Optional<String> matchTruncated(String prefix) {
         return deployments.stream()
-                .filter(name -> beginning.startsWith(name + "-") || name.startsWith(beginning))
+                .filter(name -> prefix.startsWith(name + "-") || name.startsWith(prefix))
                 .max(Comparator.comparing(String::length));
     }
 }

@@ -12,7 +12,7 @@ public record ResourceAdvice(double requested, double used, double advised, Size
     /**
      * A request up to this factor above the advice is accepted, because a smaller saving does not justify a release.
      */
-    private static final double ENOUGH = 1.25;
+    private static final double OVERSIZE_TOLERANCE = 1.25;
 
     /** The classification of a request. */
     public enum Size {
@@ -21,14 +21,14 @@ public record ResourceAdvice(double requested, double used, double advised, Size
         FITS("fits"),
         TOO_LARGE("too large");
 
-        private final String words;
+        private final String description;
 
-        Size(String words) {
-            this.words = words;
+        Size(String description) {
+            this.description = description;
         }
 
-        public String words() {
-            return words;
+        public String describe() {
+            return description;
         }
     }
 
@@ -38,20 +38,20 @@ public record ResourceAdvice(double requested, double used, double advised, Size
      * <p>Example: 600 Mi of memory was used and 690 Mi is advised. Then 512 Mi is too small, 800 Mi fits, and 2 Gi is
      * too large.
      *
-     * @param least the smallest request in any cluster
-     * @param most the largest request in any cluster
+     * @param minRequest the smallest request in any cluster
+     * @param maxRequest the largest request in any cluster
      * @param needed equal to {@code used}, or higher if the container ran out of the resource
      */
-    static ResourceAdvice of(double least, double most, double used, double needed, double advised) {
+    static ResourceAdvice of(double minRequest, double maxRequest, double used, double needed, double advised) {
         Size size;
-        if (least == 0) {
+        if (minRequest == 0) {
             size = Size.NONE;
-        } else if (least < needed) {
+        } else if (minRequest < needed) {
             size = Size.TOO_SMALL;
         } else {
-            size = most > advised * ENOUGH ? Size.TOO_LARGE : Size.FITS;
+            size = maxRequest > advised * OVERSIZE_TOLERANCE ? Size.TOO_LARGE : Size.FITS;
         }
-        return new ResourceAdvice(most, used, advised, size);
+        return new ResourceAdvice(maxRequest, used, advised, size);
     }
 
     /** Whether a different request is advised. */

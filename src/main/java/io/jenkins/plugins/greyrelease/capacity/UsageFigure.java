@@ -8,14 +8,14 @@ enum UsageFigure {
     RESTARTS("the restarts"),
     KILLED("the containers without enough memory");
 
-    private final String words;
+    private final String description;
 
-    UsageFigure(String words) {
-        this.words = words;
+    UsageFigure(String description) {
+        this.description = description;
     }
 
-    String words() {
-        return words;
+    String describe() {
+        return description;
     }
 
     /** Converts a query result to a container's usage. */

@@ -18,7 +18,7 @@ record UsageQueries(String cluster, List<String> namespaces) {
     static final String VERSION = "version";
 
     /** The label that identifies each series in the result of {@link #nodes}. */
-    static final String WHAT = "what";
+    static final String MEASURE_LABEL = "what";
 
     static final String CORES = "cores";
     static final String CORES_USED = "cores used";
@@ -37,23 +37,23 @@ record UsageQueries(String cluster, List<String> namespaces) {
     /** Excludes cAdvisor's pod-level totals and the pause container. */
     private static final String CONTAINERS = "container!=\"\",container!=\"POD\"";
 
-    private String chosen() {
+    private String selector() {
         return chosen("");
     }
 
-    /** @param more additional matchers, each with a trailing comma */
-    private String chosen(String more) {
+    /** @param extraMatchers additional matchers, each with a trailing comma */
+    private String chosen(String extraMatchers) {
         String where = namespaces.isEmpty() ? "" : "namespace=~\"" + String.join("|", namespaces) + "\",";
-        return "{" + more + cluster + where + PODS + "," + CONTAINERS + "}";
+        return "{" + extraMatchers + cluster + where + PODS + "," + CONTAINERS + "}";
     }
 
-    private static String byVersion(String how, String labels, String series) {
-        return how + " by (namespace," + VERSION + labels + ") (label_replace(" + series + ",\"" + VERSION
+    private static String byVersion(String aggregation, String labels, String series) {
+        return aggregation + " by (namespace," + VERSION + labels + ") (label_replace(" + series + ",\"" + VERSION
                 + "\",\"$1\",\"pod\",\"(.+).{5}\"))";
     }
 
-    private static String byContainer(String how, String series) {
-        return byVersion(how, ",container", series);
+    private static String byContainer(String aggregation, String series) {
+        return byVersion(aggregation, ",container", series);
     }
 
     /** Returns the query for a metric. */
@@ -70,20 +70,20 @@ record UsageQueries(String cluster, List<String> namespaces) {
     /** The 95th percentile over the day of the busiest pod's five-minute CPU rate, in cores. */
     private String cpu() {
         return "quantile_over_time(" + QUANTILE + ",("
-                + byContainer("max", "rate(container_cpu_usage_seconds_total" + chosen() + "[5m])") + ")[1d:5m])";
+                + byContainer("max", "rate(container_cpu_usage_seconds_total" + selector() + "[5m])") + ")[1d:5m])";
     }
 
     /** The peak working set of any pod, in bytes. */
     private String memory() {
-        return byContainer("max", "max_over_time(container_memory_working_set_bytes" + chosen() + "[1d])");
+        return byContainer("max", "max_over_time(container_memory_working_set_bytes" + selector() + "[1d])");
     }
 
     /** The bytes read from and written to disk. */
     private String disk() {
         return byContainer(
                 "sum",
-                named("increase(container_fs_reads_bytes_total" + chosen() + "[1d])", "read") + " or "
-                        + named("increase(container_fs_writes_bytes_total" + chosen() + "[1d])", "written"));
+                named("increase(container_fs_reads_bytes_total" + selector() + "[1d])", "read") + " or "
+                        + named("increase(container_fs_writes_bytes_total" + selector() + "[1d])", "written"));
     }
 
     /** The restarts of containers whose last termination was an OOM kill. */
@@ -97,15 +97,15 @@ record UsageQueries(String cluster, List<String> namespaces) {
     }
 
     private String restarted() {
-        return "increase(kube_pod_container_status_restarts_total" + chosen() + "[1d])";
+        return "increase(kube_pod_container_status_restarts_total" + selector() + "[1d])";
     }
 
     /** The total cores used by the pods of each version, averaged over the preceding hour. */
     String hours() {
-        return byVersion("sum", "", "rate(container_cpu_usage_seconds_total" + chosen() + "[1h])");
+        return byVersion("sum", "", "rate(container_cpu_usage_seconds_total" + selector() + "[1h])");
     }
 
-    /** The total node capacity, and the usage of all pods in the preceding hour. See {@link #WHAT}. */
+    /** The total node capacity, and the usage of all pods in the preceding hour. See {@link #MEASURE_LABEL}. */
     String nodes() {
         String all = "{" + cluster + CONTAINERS + "}";
         String machines = cluster.isEmpty() ? "" : "{" + cluster.replaceFirst(",$", "") + "}";
@@ -117,8 +117,8 @@ record UsageQueries(String cluster, List<String> namespaces) {
                 named("sum(container_memory_working_set_bytes" + all + ")", MEMORY_USED));
     }
 
-    private static String named(String series, String what) {
-        return "label_replace(" + series + ",\"" + WHAT + "\",\"" + what + "\",\"\",\"\")";
+    private static String named(String series, String measure) {
+        return "label_replace(" + series + ",\"" + MEASURE_LABEL + "\",\"" + measure + "\",\"\",\"\")";
     }
 
     /** Counts the containers on a server, grouped by the label that identifies the cluster. */

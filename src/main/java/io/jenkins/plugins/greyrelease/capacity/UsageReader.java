@@ -47,24 +47,25 @@ final class UsageReader {
 
     private CompletableFuture<DayAnswers> day(Instant end) {
         Map<UsageFigure, List<Series>> containers = new EnumMap<>(UsageFigure.class);
-        CompletableFuture<Void> asked = CompletableFuture.completedFuture(null);
+        CompletableFuture<Void> chain = CompletableFuture.completedFuture(null);
         for (UsageFigure figure : UsageFigure.values()) {
-            asked = asked.thenCompose(before -> server.series(doing(figure.words(), end), queries.of(figure), end))
+            chain = chain.thenCompose(
+                            before -> server.series(reportProgress(figure.describe(), end), queries.of(figure), end))
                     .thenAccept(series -> containers.put(figure, series));
         }
-        return asked.thenCompose(before -> hours("the CPU in each hour", queries.hours(), end))
+        return chain.thenCompose(before -> hours("the CPU in each hour", queries.hours(), end))
                 .thenCompose(hours -> hours("the nodes", queries.nodes(), end)
                         .thenApply(nodes -> new DayAnswers(containers, hours, nodes)));
     }
 
     private CompletableFuture<List<SeriesOverTime>> hours(String what, String query, Instant end) {
         return server.overTime(
-                doing(what, end), query, end.minus(Duration.ofDays(1)).plus(HOUR), end, HOUR);
+                reportProgress(what, end), query, end.minus(Duration.ofDays(1)).plus(HOUR), end, HOUR);
     }
 
-    private String doing(String what, Instant end) {
-        String doing = "ask for " + what + " of " + cluster + " in the day until " + end;
-        status.accept(doing);
-        return doing;
+    private String reportProgress(String what, Instant end) {
+        String action = "ask for " + what + " of " + cluster + " in the day until " + end;
+        status.accept(action);
+        return action;
     }
 }

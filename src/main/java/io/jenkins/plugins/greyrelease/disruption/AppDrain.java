@@ -25,29 +25,29 @@ import java.util.concurrent.CompletableFuture;
  */
 final class AppDrain {
     /** Limits how long a reservation is held, so that a ReplicaSet that cannot create pods does not block a release. */
-    private static final Duration LONGEST_CLAIM = Duration.ofMinutes(5);
+    private static final Duration MAX_RESERVATION_TIME = Duration.ofMinutes(5);
 
     private final String app;
-    private final DrainContext setting;
+    private final DrainContext context;
     private final Backoff backoff;
     private boolean busy;
     private boolean stopping;
-    private boolean claimed;
-    private Duration claimedAt = Duration.ZERO;
+    private boolean reserved;
+    private Duration reservedAt = Duration.ZERO;
     private Duration notBefore = Duration.ZERO;
     private List<String> evicted = List.of();
-    private String standing = "";
+    private String waitReason = "";
     private int total;
 
-    AppDrain(String app, DrainContext setting) {
+    AppDrain(String app, DrainContext context) {
         this.app = app;
-        this.setting = setting;
-        this.backoff = new Backoff(setting.ids(), Duration.ofSeconds(1), Duration.ofSeconds(10));
+        this.context = context;
+        this.backoff = new Backoff(context.ids(), Duration.ofSeconds(1), Duration.ofSeconds(10));
     }
 
     /** Returns the reason why pods remain, or an empty string if nothing blocks them. */
-    String standing() {
-        return standing;
+    String waitReason() {
+        return waitReason;
     }
 
     /** Returns the number of pods evicted so far. */
@@ -57,7 +57,7 @@ final class AppDrain {
 
     /** Whether no operation is in progress and no reservation is held. */
     boolean idle() {
-        return !busy && !claimed;
+        return !busy && !reserved;
     }
 
     /** Stops evicting and releases the reservation. */
@@ -70,69 +70,70 @@ final class AppDrain {
      *
      * @param waiting the app's pods on the round's nodes
      */
-    void look(DrainSnapshot objects, List<Pod> waiting) {
+    void reconcile(DrainSnapshot snapshot, List<Pod> waiting) {
         if (busy) {
             return;
         }
-        if (claimed) {
-            giveBackIfMade(objects);
+        if (reserved) {
+            releaseIfReplaced(snapshot);
             return;
         }
-        List<Pod> left =
-                waiting.stream().filter(each -> !DrainedPods.leaving(each)).toList();
-        if (left.isEmpty() || stopping || setting.elapsed().compareTo(notBefore) < 0) {
+        List<Pod> left = waiting.stream()
+                .filter(each -> !DrainedPods.isTerminating(each))
+                .toList();
+        if (left.isEmpty() || stopping || context.elapsed().compareTo(notBefore) < 0) {
             return;
         }
-        Optional<Deployment> deployment = objects.deployment(app);
+        Optional<Deployment> deployment = snapshot.deployment(app);
         if (deployment.isEmpty()) {
-            evictOthers(objects, left);
-        } else if (unready(left).isEmpty() && slack(objects).pods() == 0) {
-            standing = said(slack(objects));
+            evictOthers(snapshot, left);
+        } else if (unready(left).isEmpty() && slack(snapshot).pods() == 0) {
+            waitReason = describe(slack(snapshot));
         } else {
-            claim(deployment.get(), objects.atOnce(app), left);
+            reserveAndEvict(deployment.get(), snapshot.maxUnavailable(app), left);
         }
     }
 
-    private EvictablePods slack(DrainSnapshot objects) {
-        return EvictablePods.of(objects.sides(app).orElseThrow(), objects.atOnce(app), setting.id());
+    private EvictablePods slack(DrainSnapshot snapshot) {
+        return EvictablePods.of(snapshot.sides(app).orElseThrow(), snapshot.maxUnavailable(app), context.id());
     }
 
     private static List<Pod> unready(List<Pod> pods) {
         return pods.stream().filter(each -> !DrainedPods.ready(each)).toList();
     }
 
-    private String said(EvictablePods slack) {
-        String who = slack.release().isEmpty() ? "" : ", release " + slack.release() + " of it is under way";
-        return slack.moving()
+    private String describe(EvictablePods slack) {
+        String releaseNote = slack.release().isEmpty() ? "" : ", release " + slack.release() + " of it is under way";
+        return slack.isHandingOver()
                 ? app + " is in the hand-over of release " + slack.release()
-                : app + " has " + slack.certain() + " available pods and must keep " + slack.floor() + who;
+                : app + " has " + slack.certain() + " available pods and must keep " + slack.floor() + releaseNote;
     }
 
     /**
      * Evicts pods of a StatefulSet, bare ReplicaSet or Job, up to the usual share. No reservation is needed, because no
      * release competes for them.
      */
-    private void evictOthers(DrainSnapshot objects, List<Pod> left) {
-        if (JenkinsAgents.are(app)) {
-            standing = "builds run there; a drain waits until they are through";
+    private void evictOthers(DrainSnapshot snapshot, List<Pod> left) {
+        if (JenkinsAgents.isAgentGroup(app)) {
+            waitReason = "builds run there; a drain waits until they are through";
             return;
         }
-        if (objects.of(app).stream().anyMatch(each -> wasEvicted(each) && !DrainedPods.leaving(each))) {
+        if (snapshot.of(app).stream().anyMatch(each -> wasEvicted(each) && !DrainedPods.isTerminating(each))) {
             // The snapshot predates the last eviction. A watch event will follow.
             return;
         }
-        int floor = objects.wanted(app) - Math.max(1, objects.atOnce(app));
-        int spare = Math.max(0, objects.available(app) - floor);
-        List<Pod> apart = left.stream().filter(objects::apart).toList();
-        List<Pod> going = going(apart, spare);
-        if (going.isEmpty()) {
-            standing = apart.isEmpty()
+        int floor = snapshot.desiredReplicas(app) - Math.max(1, snapshot.maxUnavailable(app));
+        int spare = Math.max(0, snapshot.available(app) - floor);
+        List<Pod> apart = left.stream().filter(snapshot::apart).toList();
+        List<Pod> toEvict = selectForEviction(apart, spare);
+        if (toEvict.isEmpty()) {
+            waitReason = apart.isEmpty()
                     ? "the Deployment or ReplicaSet of " + app + " is not known yet, or gone"
-                    : app + " has " + objects.available(app) + " available pods and must keep " + floor;
+                    : app + " has " + snapshot.available(app) + " available pods and must keep " + floor;
             return;
         }
         busy = true;
-        evict(going).whenComplete((done, failure) -> over(failure));
+        evict(toEvict).whenComplete((done, failure) -> onOperationEnd(failure));
     }
 
     private boolean wasEvicted(Pod pod) {
@@ -140,81 +141,84 @@ final class AppDrain {
     }
 
     /** Selects all unavailable pods, and as many available pods as may be evicted. */
-    private static List<Pod> going(List<Pod> left, int spare) {
-        List<Pod> going = new ArrayList<>(unready(left));
-        left.stream().filter(DrainedPods::ready).limit(spare).forEach(going::add);
-        return going;
+    private static List<Pod> selectForEviction(List<Pod> left, int spare) {
+        List<Pod> toEvict = new ArrayList<>(unready(left));
+        left.stream().filter(DrainedPods::ready).limit(spare).forEach(toEvict::add);
+        return toEvict;
     }
 
-    private void claim(Deployment seen, int atOnce, List<Pod> left) {
+    private void reserveAndEvict(Deployment current, int atOnce, List<Pod> left) {
         busy = true;
-        String namespace = seen.getMetadata().getNamespace();
-        String name = seen.getMetadata().getName();
+        String namespace = current.getMetadata().getNamespace();
+        String name = current.getMetadata().getName();
         read(namespace, name)
                 .thenComposeAsync(
                         sides -> {
-                            EvictablePods slack = EvictablePods.of(sides, atOnce, setting.id());
-                            List<Pod> going = going(left, slack.pods());
+                            EvictablePods slack = EvictablePods.of(sides, atOnce, context.id());
+                            List<Pod> toEvict = selectForEviction(left, slack.pods());
                             int taken = (int)
-                                    going.stream().filter(DrainedPods::ready).count();
-                            standing = taken == 0 ? said(slack) : "";
-                            if (taken == 0 || slack.moving()) {
-                                return slack.moving() ? nothing() : evict(going);
+                                    toEvict.stream().filter(DrainedPods::ready).count();
+                            waitReason = taken == 0 ? describe(slack) : "";
+                            if (taken == 0 || slack.isHandingOver()) {
+                                return slack.isHandingOver() ? nothing() : evict(toEvict);
                             }
-                            claimed = true;
-                            claimedAt = setting.elapsed();
-                            DrainReservation claim = new DrainReservation(taken, setting.id());
-                            return write(sides.stable(), claim.put(sides.stable()))
+                            reserved = true;
+                            reservedAt = context.elapsed();
+                            DrainReservation reservation = new DrainReservation(taken, context.id());
+                            return write(sides.stable(), reservation.put(sides.stable()))
                                     .thenCompose(done -> sides.canary()
-                                            .map(canary -> write(canary, claim.put(canary)))
+                                            .map(canary -> write(canary, reservation.put(canary)))
                                             .orElse(nothing()))
                                     .thenCompose(done -> read(namespace, name))
-                                    .thenComposeAsync(after -> verified(after, atOnce, claim, going), setting.serial());
+                                    .thenComposeAsync(
+                                            after -> verifyAndEvict(after, atOnce, reservation, toEvict),
+                                            context.serial());
                         },
-                        setting.serial())
-                .whenComplete((done, failure) -> over(failure));
+                        context.serial())
+                .whenComplete((done, failure) -> onOperationEnd(failure));
     }
 
     /**
      * Checks again once all reservations are written, because a canary may have appeared or a release may have acted
      * first.
      */
-    private CompletableFuture<Void> verified(
-            EvictablePods.Sides after, int atOnce, DrainReservation claim, List<Pod> going) {
-        EvictablePods slack = EvictablePods.of(after, atOnce, setting.id());
+    private CompletableFuture<Void> verifyAndEvict(
+            EvictablePods.Sides after, int atOnce, DrainReservation reservation, List<Pod> toEvict) {
+        EvictablePods slack = EvictablePods.of(after, atOnce, context.id());
         boolean everywhere =
-                DrainReservation.on(after.stable()).filter(claim::equals).isPresent()
+                DrainReservation.on(after.stable()).filter(reservation::equals).isPresent()
                         && after.canary()
                                 .map(each -> DrainReservation.on(each)
-                                        .filter(claim::equals)
+                                        .filter(reservation::equals)
                                         .isPresent())
                                 .orElse(true);
-        if (stopping || !everywhere || slack.moving() || slack.pods() < claim.pods()) {
-            standing = said(slack);
+        if (stopping || !everywhere || slack.isHandingOver() || slack.pods() < reservation.pods()) {
+            waitReason = describe(slack);
             return nothing();
         }
-        claimedAt = setting.elapsed();
-        return evict(going);
+        reservedAt = context.elapsed();
+        return evict(toEvict);
     }
 
     private CompletableFuture<EvictablePods.Sides> read(String namespace, String name) {
-        return EvictablePodsReader.of(setting.cluster(), namespace, name)
+        return EvictablePodsReader.of(context.cluster(), namespace, name)
                 .thenApply(found -> found.orElseThrow(() -> new KubeException(
-                        setting.cluster().name(), "read " + app, Reason.NOT_FOUND, 404, "the Deployment is gone")));
+                        context.cluster().name(), "read " + app, Reason.NOT_FOUND, 404, "the Deployment is gone")));
     }
 
-    private CompletableFuture<Void> write(Deployment seen, Deployment wanted) {
-        return setting.cluster()
-                .update(Kind.DEPLOYMENT, seen, wanted, WriteOptions.FOR_REAL)
+    private CompletableFuture<Void> write(Deployment current, Deployment desired) {
+        return context.cluster()
+                .update(Kind.DEPLOYMENT, current, desired, WriteOptions.FOR_REAL)
                 .thenApply(done -> null);
     }
 
     private CompletableFuture<Void> evict(List<Pod> pods) {
         Evictor evictor = new Evictor(
-                setting,
+                context,
                 () -> stopping
-                        || !setting.lease().fresh()
-                        || claimed && setting.elapsed().minus(claimedAt).compareTo(DrainReservation.FRESH) > 0);
+                        || !context.lease().fresh()
+                        || reserved
+                                && context.elapsed().minus(reservedAt).compareTo(DrainReservation.EVICTION_WINDOW) > 0);
         evicted = evictor.evicted();
         return evictor.evict(pods)
                 .whenCompleteAsync(
@@ -224,21 +228,21 @@ final class AppDrain {
                                 backoff.reset();
                             }
                         },
-                        setting.serial());
+                        context.serial());
     }
 
     /** Schedules the next reconcile: immediately after success, or with backoff after a failure. */
-    private void over(Throwable failure) {
-        setting.serial().execute(() -> {
+    private void onOperationEnd(Throwable failure) {
+        context.serial().execute(() -> {
             busy = false;
             if (failure != null) {
                 KubeException cause = Evictor.cause(failure);
-                standing = cause.getMessage();
+                waitReason = cause.getMessage();
                 Duration wait = backoff.next(cause.retryAfter());
-                notBefore = setting.elapsed().plus(wait);
-                setting.lookAfter(wait);
+                notBefore = context.elapsed().plus(wait);
+                context.reconcileAfter(wait);
             } else {
-                setting.lookAfter(Duration.ZERO);
+                context.reconcileAfter(Duration.ZERO);
             }
         });
     }
@@ -247,56 +251,58 @@ final class AppDrain {
      * Releases the reservation once the ReplicaSets have created replacements for the evicted pods, which proves that
      * their controller has seen the evictions.
      */
-    private void giveBackIfMade(DrainSnapshot objects) {
-        boolean made = objects.sides(app)
+    private void releaseIfReplaced(DrainSnapshot snapshot) {
+        boolean replaced = snapshot.sides(app)
                 .map(sides -> sides.replicaSets().stream().allMatch(set -> {
-                    long there = sides.pods().stream()
-                            .filter(each -> !DrainedPods.leaving(each))
+                    long livePods = sides.pods().stream()
+                            .filter(each -> !DrainedPods.isTerminating(each))
                             .filter(each -> Workloads.owns(set, each))
                             .count();
-                    return there >= Workloads.replicas(set);
+                    return livePods >= Workloads.replicas(set);
                 }))
                 .orElse(true);
-        boolean gone = objects.of(app).stream().noneMatch(each -> wasEvicted(each) && !DrainedPods.leaving(each));
-        Duration held = setting.elapsed().minus(claimedAt);
-        if (made && gone || held.compareTo(LONGEST_CLAIM) >= 0 || stopping || evicted.isEmpty()) {
-            giveBack();
+        boolean gone =
+                snapshot.of(app).stream().noneMatch(each -> wasEvicted(each) && !DrainedPods.isTerminating(each));
+        Duration held = context.elapsed().minus(reservedAt);
+        if (replaced && gone || held.compareTo(MAX_RESERVATION_TIME) >= 0 || stopping || evicted.isEmpty()) {
+            releaseReservation();
         } else {
-            setting.lookAfter(LONGEST_CLAIM.minus(held));
+            context.reconcileAfter(MAX_RESERVATION_TIME.minus(held));
         }
     }
 
-    private void giveBack() {
+    private void releaseReservation() {
         busy = true;
         String namespace = app.substring(0, app.indexOf('/'));
         String name = app.substring(app.indexOf('/') + 1);
         giveBack(namespace, name).whenComplete((done, failure) -> {
-            setting.serial().execute(() -> claimed = failure != null);
-            over(failure);
+            context.serial().execute(() -> reserved = failure != null);
+            onOperationEnd(failure);
         });
     }
 
     /** Removes this maintenance's reservations from both Deployments, including those of an earlier process. */
     private CompletableFuture<Void> giveBack(String namespace, String name) {
-        return EvictablePodsReader.of(setting.cluster(), namespace, name)
+        return EvictablePodsReader.of(context.cluster(), namespace, name)
                 .thenCompose(sides -> sides.isEmpty()
                         ? nothing()
-                        : off(sides.get().stable())
-                                .thenCompose(done ->
-                                        sides.get().canary().map(this::off).orElse(nothing())));
+                        : removeReservation(sides.get().stable()).thenCompose(done -> sides.get()
+                                .canary()
+                                .map(this::removeReservation)
+                                .orElse(nothing())));
     }
 
-    private CompletableFuture<Void> off(Deployment deployment) {
+    private CompletableFuture<Void> removeReservation(Deployment deployment) {
         boolean ours = DrainReservation.on(deployment)
-                .filter(claim -> claim.by().equals(setting.id()))
+                .filter(reservation -> reservation.by().equals(context.id()))
                 .isPresent();
-        return ours ? write(deployment, DrainReservation.off(deployment)) : nothing();
+        return ours ? write(deployment, DrainReservation.remove(deployment)) : nothing();
     }
 
     /** Adopts a reservation left by an earlier process, so that it is released promptly. */
-    void takeUp() {
-        claimed = true;
-        claimedAt = setting.elapsed();
+    void adoptReservation() {
+        reserved = true;
+        reservedAt = context.elapsed();
         evicted = List.of();
     }
 

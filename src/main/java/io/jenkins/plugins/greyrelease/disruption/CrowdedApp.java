@@ -11,7 +11,8 @@ package io.jenkins.plugins.greyrelease.disruption;
  * @param missing the reason why the pods are not spread
  * @param state a note on the app's current state; may be empty
  */
-public record CrowdedApp(String app, int pods, String rack, int there, int unknown, Missing missing, String state) {
+public record CrowdedApp(
+        String app, int pods, String rack, int podsOnRack, int unknown, Missing missing, String state) {
 
     /** The reason why pods are not spread. */
     public enum Missing {
@@ -37,10 +38,10 @@ public record CrowdedApp(String app, int pods, String rack, int there, int unkno
      *
      * @param label the node label that identifies the rack
      */
-    public String words(String label) {
-        String where = app + ": " + there + " of " + pods + " pods on " + rack
+    public String describe(String label) {
+        String placement = app + ": " + podsOnRack + " of " + pods + " pods on " + rack
                 + (unknown == 0 ? "" : ", and " + unknown + " on nodes without the label");
-        String what =
+        String cause =
                 switch (missing) {
                     case CONSTRAINT ->
                         "no topologySpreadConstraint for " + label
@@ -51,10 +52,10 @@ public record CrowdedApp(String app, int pods, String rack, int there, int unkno
                         "it has the constraint, and its pods were placed before that, or when other racks had no room;"
                                 + " the next release or restart places them anew";
                     case RACKS ->
-                        there == pods && pods > 1
+                        podsOnRack == pods && pods > 1
                                 ? "its pods may run on this rack alone"
                                 : "there are too few racks to spread " + pods + " pods better";
                 };
-        return where + "; " + what + (state.isEmpty() ? "" : "; " + state);
+        return placement + "; " + cause + (state.isEmpty() ? "" : "; " + state);
     }
 }

@@ -23,8 +23,8 @@ final class DoneElsewhere {
     }
 
     /** Handles the current state of a node. */
-    synchronized void seen(Node node) {
-        boolean done = NodeLabels.on(node)
+    synchronized void onNode(Node node) {
+        boolean done = NodeLabels.read(node)
                 .filter(mark -> mark.id().equals(id) && mark.phase().compareTo(NodeLabels.Phase.DONE) >= 0)
                 .isPresent();
         if (done && !closed) {
@@ -38,7 +38,7 @@ final class DoneElsewhere {
         return List.copyOf(nodes);
     }
 
-    static String words(Collection<String> nodes) {
+    static String describe(Collection<String> nodes) {
         return nodes + " are through: another run of the same step has worked on them while this one waited for it";
     }
 }

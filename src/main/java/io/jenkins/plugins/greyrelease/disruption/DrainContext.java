@@ -27,7 +27,7 @@ record DrainContext(
         DrainLease lease,
         Consumer<String> logger,
         Optional<Duration> gracePeriod,
-        Runnable look) {
+        Runnable reconcile) {
 
     Duration elapsed() {
         return scheduler.elapsed();
@@ -37,7 +37,7 @@ record DrainContext(
         logger.accept(line);
     }
 
-    void lookAfter(Duration delay) {
-        scheduler.after(delay, () -> serial.execute(look));
+    void reconcileAfter(Duration delay) {
+        scheduler.after(delay, () -> serial.execute(reconcile));
     }
 }

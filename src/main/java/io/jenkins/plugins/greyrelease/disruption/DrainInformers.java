@@ -22,12 +22,12 @@ import java.util.function.Consumer;
 /** The informers of a drain, which watch all namespaces. Thread-safe. */
 final class DrainInformers implements AutoCloseable {
     /** Events within this interval trigger a single reconcile. */
-    private static final Duration GATHER = Duration.ofMillis(300);
+    private static final Duration DEBOUNCE_INTERVAL = Duration.ofMillis(300);
 
     private final Scheduler scheduler;
-    private final Runnable look;
+    private final Runnable onChange;
     private final LabelSelector selector;
-    private final AtomicBoolean gathering = new AtomicBoolean();
+    private final AtomicBoolean debouncing = new AtomicBoolean();
     private final Reflector<Node> nodes;
     private final Reflector<Pod> pods;
     private final Reflector<Deployment> deployments;
@@ -36,20 +36,20 @@ final class DrainInformers implements AutoCloseable {
     private final Reflector<PodDisruptionBudget> budgets;
 
     /**
-     * @param look called on any thread when something may have changed
-     * @param witness receives every state of every node
+     * @param onChange called on any thread when something may have changed
+     * @param nodeObserver receives every state of every node
      * @param selector selects the pods to drain
      */
     DrainInformers(
             Cluster cluster,
             Scheduler scheduler,
             Ids ids,
-            Runnable look,
-            Consumer<Node> witness,
+            Runnable onChange,
+            Consumer<Node> nodeObserver,
             LabelSelector selector) {
         this.selector = selector;
         this.scheduler = scheduler;
-        this.look = look;
+        this.onChange = onChange;
         nodes = new Reflector<>(cluster, Kind.NODE, null, scheduler, ids);
         pods = new Reflector<>(cluster, Kind.POD, null, scheduler, ids);
         deployments = new Reflector<>(cluster, Kind.DEPLOYMENT, null, scheduler, ids);
@@ -57,17 +57,17 @@ final class DrainInformers implements AutoCloseable {
         statefulSets = new Reflector<>(cluster, Kind.STATEFUL_SET, null, scheduler, ids);
         budgets = new Reflector<>(cluster, Kind.PDB, null, scheduler, ids);
         for (Reflector<?> cache : all()) {
-            cache.listenState(this::gather);
-            cache.observe(object -> gather());
+            cache.listenState(this::debounce);
+            cache.observe(object -> debounce());
         }
-        nodes.observe(witness.andThen(node -> gather()));
+        nodes.observe(nodeObserver.andThen(node -> debounce()));
     }
 
-    private void gather() {
-        if (gathering.compareAndSet(false, true)) {
-            scheduler.after(GATHER, () -> {
-                gathering.set(false);
-                look.run();
+    private void debounce() {
+        if (debouncing.compareAndSet(false, true)) {
+            scheduler.after(DEBOUNCE_INTERVAL, () -> {
+                debouncing.set(false);
+                onChange.run();
             });
         }
     }
@@ -96,7 +96,7 @@ final class DrainInformers implements AutoCloseable {
                 .findFirst();
     }
 
-    DrainSnapshot objects() {
+    DrainSnapshot snapshot() {
         return new DrainSnapshot(
                         nodes.all(),
                         pods.all(),

@@ -30,17 +30,17 @@ final class DrainLease {
         keeper = new LeaseKeeper(place, scheduler, ids, serial);
     }
 
-    /** @param changed called when the Lease is acquired, lost or found to be held by another process */
-    void acquire(Runnable changed) {
-        keeper.acquire(changed, cause -> {
+    /** @param onChange called when the Lease is acquired, lost or found to be held by another process */
+    void acquire(Runnable onChange) {
+        keeper.acquire(onChange, cause -> {
             problem = cause;
-            changed.run();
+            onChange.run();
         });
     }
 
     /** Whether the Lease was renewed recently enough to act. */
     boolean fresh() {
-        return keeper.fresh();
+        return keeper.isRecentlyRenewed();
     }
 
     /** Whether another process has taken over the Lease. */
@@ -54,12 +54,12 @@ final class DrainLease {
     }
 
     /** Returns the holder if another process holds the Lease, and otherwise an empty string. */
-    String other() {
-        return fresh() ? "" : keeper.other();
+    String otherHolder() {
+        return fresh() ? "" : keeper.otherHolder();
     }
 
     /** Releases the Lease. Never fails. */
-    CompletableFuture<Void> giveUp() {
+    CompletableFuture<Void> release() {
         return keeper.giveUp();
     }
 }

@@ -20,7 +20,7 @@ import java.util.TreeSet;
  */
 record DrainReview(List<String> problems, List<String> notes) {
     /** A pod that is still Terminating this long after its grace period is considered stuck. */
-    private static final Duration HANGS = Duration.ofMinutes(1);
+    private static final Duration STUCK_THRESHOLD = Duration.ofMinutes(1);
 
     DrainReview {
         problems = List.copyOf(problems);
@@ -33,7 +33,7 @@ record DrainReview(List<String> problems, List<String> notes) {
      * @param terms defines which pods may be evicted
      * @param now the wall-clock time, used to detect stuck pods; large clock skew reports too many or too few
      */
-    static DrainReview of(DrainSnapshot objects, List<String> nodes, EvictionTerms terms, Instant now) {
+    static DrainReview of(DrainSnapshot snapshot, List<String> nodes, EvictionTerms terms, Instant now) {
         GroupedLines pods = new GroupedLines();
         List<String> notes = new ArrayList<>();
         Set<String> apps = new TreeSet<>();
@@ -43,7 +43,7 @@ record DrainReview(List<String> problems, List<String> notes) {
         int daemons = 0;
         int staying = 0;
         for (String node : nodes) {
-            long here = objects.pods().stream()
+            long here = snapshot.pods().stream()
                     .filter(each -> DrainedPods.node(each).equals(node))
                     .filter(each -> DrainedPods.ofDaemonSet(each) || DrainedPods.mirror(each))
                     .count();
@@ -51,18 +51,18 @@ record DrainReview(List<String> problems, List<String> notes) {
                 daemons += (int) here;
                 daemonNodes.add(node);
             }
-            for (Pod pod : objects.moving(node)) {
+            for (Pod pod : snapshot.moving(node)) {
                 pod(pod, node, terms, now, pods);
-                if (JenkinsAgents.is(pod)) {
-                    agents.add(JenkinsAgents.named(pod));
+                if (JenkinsAgents.isAgent(pod)) {
+                    agents.add(JenkinsAgents.describe(pod));
                     continue;
                 }
-                apps.add(objects.app(pod));
+                apps.add(snapshot.app(pod));
                 if (DrainedPods.controller(pod).isEmpty()) {
                     lost.add(DrainedPods.name(pod));
                 }
             }
-            staying += objects.left(node).size();
+            staying += snapshot.excludedPods(node).size();
         }
         if (daemons > 0) {
             notes.add(CountText.of(daemons, "pod") + " of DaemonSets or of the kubelet itself on "
@@ -80,9 +80,9 @@ record DrainReview(List<String> problems, List<String> notes) {
                     + GroupedLines.of(agents));
         }
         List<String> problems = new ArrayList<>(pods.lines());
-        apps.forEach(app -> app(objects, app, problems, notes));
+        apps.forEach(app -> app(snapshot, app, problems, notes));
         List<String> single =
-                apps.stream().filter(app -> objects.of(app).size() == 1).toList();
+                apps.stream().filter(app -> snapshot.of(app).size() == 1).toList();
         if (!single.isEmpty()) {
             notes.add(GroupedLines.of(single) + (single.size() == 1 ? " has" : " have")
                     + " one pod only: it is away until the" + " next one serves");
@@ -93,12 +93,12 @@ record DrainReview(List<String> problems, List<String> notes) {
     private static void pod(Pod pod, String node, EvictionTerms terms, Instant now, GroupedLines problems) {
         String named = "pod " + DrainedPods.name(pod) + " on " + node;
         List<String> finalizers = pod.getMetadata().getFinalizers();
-        if (DrainedPods.leaving(pod)) {
+        if (DrainedPods.isTerminating(pod)) {
             if (finalizers != null && !finalizers.isEmpty()) {
                 problems.add(
                         named,
                         "is being deleted and finalizers " + finalizers + " keep it; see to who must take them off");
-            } else if (hangs(pod, now)) {
+            } else if (isStuck(pod, now)) {
                 problems.add(
                         named,
                         "has been going since "
@@ -107,7 +107,7 @@ record DrainReview(List<String> problems, List<String> notes) {
             }
             return;
         }
-        if (JenkinsAgents.is(pod)) {
+        if (JenkinsAgents.isAgent(pod)) {
             if (terms.agent().filter(pod.getMetadata().getName()::equals).isPresent()) {
                 problems.add(
                         named,
@@ -126,7 +126,7 @@ record DrainReview(List<String> problems, List<String> notes) {
                     "belongs to no controller, so nobody would create it again; delete it, move it by hand, or give"
                             + " force: true");
         }
-        if (!terms.dropData() && DrainedPods.keepsDataHere(pod)) {
+        if (!terms.dropData() && DrainedPods.hasEmptyDir(pod)) {
             problems.add(
                     named,
                     "has an emptyDir volume, whose data is lost when it goes; if that is well, give"
@@ -134,10 +134,10 @@ record DrainReview(List<String> problems, List<String> notes) {
         }
     }
 
-    private static boolean hangs(Pod pod, Instant now) {
+    private static boolean isStuck(Pod pod, Instant now) {
         try {
             return Instant.parse(pod.getMetadata().getDeletionTimestamp())
-                    .plus(HANGS)
+                    .plus(STUCK_THRESHOLD)
                     .isBefore(now);
         } catch (DateTimeParseException e) {
             // An unparsable timestamp proves nothing. If the pod remains, the drain's timeout reports it.
@@ -145,29 +145,29 @@ record DrainReview(List<String> problems, List<String> notes) {
         }
     }
 
-    private static void app(DrainSnapshot objects, String app, List<String> problems, List<String> notes) {
-        List<Pod> pods = objects.of(app);
-        List<Budget> over = objects.budgets().over(pods.get(0));
-        if (over.size() > 1) {
-            problems.add(app + " has " + over.size() + " disruption budgets ("
-                    + String.join(", ", over.stream().map(Budget::name).toList())
+    private static void app(DrainSnapshot snapshot, String app, List<String> problems, List<String> notes) {
+        List<Pod> pods = snapshot.of(app);
+        List<Budget> budgets = snapshot.budgets().covering(pods.get(0));
+        if (budgets.size() > 1) {
+            problems.add(app + " has " + budgets.size() + " disruption budgets ("
+                    + String.join(", ", budgets.stream().map(Budget::name).toList())
                     + "), so its pods can never be evicted; leave it one");
-        } else if (over.size() == 1) {
-            over.get(0)
-                    .uncountable()
-                    .ifPresent(why ->
-                            problems.add("disruption budget " + over.get(0).name() + " over " + app
-                                    + " cannot be counted, so it lets no pod go: " + why));
-            if (objects.atOnce(app) == 0) {
-                problems.add("disruption budget " + over.get(0).name() + " ("
-                        + over.get(0).terms().words() + ") lets no pod of " + app
+        } else if (budgets.size() == 1) {
+            budgets.get(0)
+                    .syncFailure()
+                    .ifPresent(reason ->
+                            problems.add("disruption budget " + budgets.get(0).name() + " over " + app
+                                    + " cannot be counted, so it lets no pod go: " + reason));
+            if (snapshot.maxUnavailable(app) == 0) {
+                problems.add("disruption budget " + budgets.get(0).name() + " ("
+                        + budgets.get(0).terms().describe() + ") lets no pod of " + app
                         + " go even if all are well; change it, or run more pods");
             } else {
-                over.get(0)
-                        .standing()
+                budgets.get(0)
+                        .currentStatus()
                         .filter(now -> now.allowed() == 0)
                         .ifPresent(now -> notes.add("disruption budget "
-                                + over.get(0).name() + " lets no pod of " + app + " go right now: " + now.healthy()
+                                + budgets.get(0).name() + " lets no pod of " + app + " go right now: " + now.healthy()
                                 + " of " + now.expected() + " are healthy, " + now.needed()
                                 + " must stay. The drain waits for that"));
             }

@@ -19,22 +19,22 @@ import java.util.TreeMap;
 final class DrainRound {
     private final List<String> nodes;
     private final EvictionTerms terms;
-    private final DrainContext setting;
+    private final DrainContext context;
     /** The UIDs of the isolated pods that have been logged. */
     private final Set<String> reported = new HashSet<>();
 
-    private final Duration begun;
+    private final Duration startTime;
     private final HeldPods held;
     private final Map<String, AppDrain> apps = new TreeMap<>();
     /** The available pods of each app before its first eviction. The round waits until that number is restored. */
-    private final Map<String, Integer> before = new TreeMap<>();
+    private final Map<String, Integer> availableBefore = new TreeMap<>();
 
-    DrainRound(List<String> nodes, EvictionTerms terms, DrainContext setting) {
+    DrainRound(List<String> nodes, EvictionTerms terms, DrainContext context) {
         this.terms = terms;
         this.nodes = nodes;
-        this.setting = setting;
-        this.begun = setting.elapsed();
-        this.held = new HeldPods(setting);
+        this.context = context;
+        this.startTime = context.elapsed();
+        this.held = new HeldPods(context);
     }
 
     List<String> nodes() {
@@ -42,15 +42,15 @@ final class DrainRound {
     }
 
     /** Adopts the reservations of an earlier process, so that they are released. */
-    void takeUpClaims(DrainSnapshot objects) {
-        for (Deployment each : objects.deployments()) {
+    void adoptReservations(DrainSnapshot snapshot) {
+        for (Deployment each : snapshot.deployments()) {
             if (DrainReservation.on(each)
-                    .filter(claim -> claim.by().equals(setting.id()))
+                    .filter(reservation -> reservation.by().equals(context.id()))
                     .isPresent()) {
                 String app = each.getMetadata().getNamespace() + "/"
                         + each.getMetadata().getName();
-                AppDrain drain = new AppDrain(app, setting);
-                drain.takeUp();
+                AppDrain drain = new AppDrain(app, context);
+                drain.adoptReservation();
                 apps.put(app, drain);
             }
         }
@@ -60,45 +60,47 @@ final class DrainRound {
         return apps.values().stream().mapToInt(AppDrain::total).sum();
     }
 
-    Duration lasts() {
-        return setting.elapsed().minus(begun);
+    Duration elapsed() {
+        return context.elapsed().minus(startTime);
     }
 
     /** Evicts the pods that may be evicted now. */
-    void look(DrainSnapshot objects) {
+    void reconcile(DrainSnapshot snapshot) {
         Map<String, List<Pod>> waiting = new TreeMap<>();
-        for (Pod pod : left(objects)) {
+        for (Pod pod : remainingPods(snapshot)) {
             // The pod may have been isolated after the maintenance started.
             Optional<String> isolated = terms.keepsIsolated(pod);
             if (isolated.isEmpty()) {
-                waiting.computeIfAbsent(objects.app(pod), app -> new ArrayList<>())
+                waiting.computeIfAbsent(snapshot.app(pod), app -> new ArrayList<>())
                         .add(pod);
             } else if (reported.add(pod.getMetadata().getUid())) {
-                setting.log("pod " + DrainedPods.name(pod) + " on " + DrainedPods.node(pod) + " " + isolated.get());
+                context.log("pod " + DrainedPods.name(pod) + " on " + DrainedPods.node(pod) + " " + isolated.get());
             }
         }
         for (String app : waiting.keySet()) {
-            before.computeIfAbsent(app, objects::available);
-            apps.computeIfAbsent(app, key -> new AppDrain(key, setting));
+            availableBefore.computeIfAbsent(app, snapshot::available);
+            apps.computeIfAbsent(app, key -> new AppDrain(key, context));
         }
-        Map<String, String> lacking = lacking(objects);
+        Map<String, String> shortages = shortages(snapshot);
         apps.forEach((app, drain) -> {
-            List<Pod> its = waiting.getOrDefault(app, List.of());
-            drain.look(objects, its);
-            held.look(objects, app, its, drain, lacking.get(app));
+            List<Pod> appPods = waiting.getOrDefault(app, List.of());
+            drain.reconcile(snapshot, appPods);
+            held.update(snapshot, app, appPods, drain, shortages.get(app));
         });
     }
 
-    private List<Pod> left(DrainSnapshot objects) {
-        return nodes.stream().flatMap(node -> objects.moving(node).stream()).toList();
+    private List<Pod> remainingPods(DrainSnapshot snapshot) {
+        return nodes.stream().flatMap(node -> snapshot.moving(node).stream()).toList();
     }
 
     /** Whether the nodes are empty, no reservation is held, and all evicted pods have been replaced. */
-    boolean done(DrainSnapshot objects) {
-        return left(objects).isEmpty() && quiet() && lacking(objects).isEmpty();
+    boolean done(DrainSnapshot snapshot) {
+        return remainingPods(snapshot).isEmpty()
+                && isIdle()
+                && shortages(snapshot).isEmpty();
     }
 
-    boolean quiet() {
+    boolean isIdle() {
         return apps.values().stream().allMatch(AppDrain::idle);
     }
 
@@ -106,27 +108,27 @@ final class DrainRound {
         apps.values().forEach(AppDrain::stop);
     }
 
-    private Map<String, String> lacking(DrainSnapshot objects) {
-        Map<String, String> lacking = new TreeMap<>();
-        before.forEach((app, pods) -> {
+    private Map<String, String> shortages(DrainSnapshot snapshot) {
+        Map<String, String> shortages = new TreeMap<>();
+        availableBefore.forEach((app, pods) -> {
             // The app may have been scaled down in the meantime.
-            int wanted = Math.min(pods, objects.wanted(app));
-            if (objects.available(app) < wanted) {
-                lacking.put(app, app + " has " + objects.available(app) + " of " + wanted + " pods available");
+            int wanted = Math.min(pods, snapshot.desiredReplicas(app));
+            if (snapshot.available(app) < wanted) {
+                shortages.put(app, app + " has " + snapshot.available(app) + " of " + wanted + " pods available");
             }
         });
-        return lacking;
+        return shortages;
     }
 
     /** Reports a node that another client has uncordoned or unlabelled. */
-    Optional<String> interfered(DrainSnapshot objects) {
+    Optional<String> interference(DrainSnapshot snapshot) {
         for (String name : nodes) {
-            Node node = objects.nodes().get(name);
+            Node node = snapshot.nodes().get(name);
             if (node == null) {
                 continue;
             }
-            boolean ours = NodeLabels.on(node)
-                    .filter(mark -> mark.id().equals(setting.id()))
+            boolean ours = NodeLabels.read(node)
+                    .filter(mark -> mark.id().equals(context.id()))
                     .isPresent();
             if (!ours || !NodeLabels.cordoned(node)) {
                 return Optional.of("somebody uncordoned " + name + " or took its mark off while it was drained");
@@ -136,37 +138,37 @@ final class DrainRound {
     }
 
     /** Returns the error message for a failed block. */
-    String failed(Verdict verdict, Throwable failure) {
-        String why = verdict instanceof Verdict.Rejected rejected ? rejected.reason() : String.valueOf(failure);
-        return "the work on " + nodes + " failed: " + why
+    String failureMessage(Verdict verdict, Throwable failure) {
+        String reason = verdict instanceof Verdict.Rejected rejected ? rejected.reason() : String.valueOf(failure);
+        return "the work on " + nodes + " failed: " + reason
                 + "\nThey stay cordoned; run it again to work on them again, or uncordon them";
     }
 
     /** Returns the timeout message, which lists what the round is still waiting for. */
-    String late(DrainSnapshot objects, Duration limit) {
+    String timeoutMessage(DrainSnapshot snapshot, Duration limit) {
         return "the drain of " + nodes + " has not ended within " + Durations.shown(limit) + ":\n"
-                + String.join("\n", hanging(objects))
+                + String.join("\n", blockers(snapshot))
                 + "\nThe nodes stay cordoned; see to that and run it again, or uncordon them";
     }
 
-    private List<String> hanging(DrainSnapshot objects) {
-        List<String> hanging = new ArrayList<>();
-        for (Pod pod : left(objects)) {
+    private List<String> blockers(DrainSnapshot snapshot) {
+        List<String> blockers = new ArrayList<>();
+        for (Pod pod : remainingPods(snapshot)) {
             String named = "pod " + DrainedPods.name(pod) + " on " + DrainedPods.node(pod);
             List<String> finalizers = pod.getMetadata().getFinalizers();
-            if (!DrainedPods.leaving(pod)) {
-                AppDrain app = apps.get(objects.app(pod));
-                String why = terms.keepsIsolated(pod)
+            if (!DrainedPods.isTerminating(pod)) {
+                AppDrain app = apps.get(snapshot.app(pod));
+                String reason = terms.keepsIsolated(pod)
                         .map(problem -> "it " + problem)
-                        .orElse(app == null ? "" : app.standing());
-                hanging.add(named + " is still there" + (why.isEmpty() ? "" : ": " + why));
+                        .orElse(app == null ? "" : app.waitReason());
+                blockers.add(named + " is still there" + (reason.isEmpty() ? "" : ": " + reason));
             } else if (finalizers != null && !finalizers.isEmpty()) {
-                hanging.add(named + " is kept by finalizers " + finalizers);
+                blockers.add(named + " is kept by finalizers " + finalizers);
             } else {
-                hanging.add(named + " has been told to end and does not (it ignores SIGTERM, or its node is silent)");
+                blockers.add(named + " has been told to end and does not (it ignores SIGTERM, or its node is silent)");
             }
         }
-        hanging.addAll(lacking(objects).values());
-        return hanging;
+        blockers.addAll(shortages(snapshot).values());
+        return blockers;
     }
 }

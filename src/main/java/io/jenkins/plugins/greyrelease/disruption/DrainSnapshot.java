@@ -23,7 +23,7 @@ import java.util.TreeMap;
 /** An immutable snapshot of a cluster for a drain, with pods grouped by app. */
 final class DrainSnapshot {
     /** The default for apps without a disruption budget. */
-    static final BudgetTerms USUAL = BudgetTerms.maxUnavailable("50%");
+    static final BudgetTerms DEFAULT_TERMS = BudgetTerms.maxUnavailable("50%");
 
     private final Map<String, Node> nodes = new TreeMap<>();
     private final List<Pod> pods;
@@ -59,14 +59,14 @@ final class DrainSnapshot {
         }
     }
 
-    private DrainSnapshot(DrainSnapshot seen, LabelSelector selector) {
-        this.nodes.putAll(seen.nodes);
-        this.deployments.putAll(seen.deployments);
-        this.statefulSets.putAll(seen.statefulSets);
-        this.byApp.putAll(seen.byApp);
-        this.pods = seen.pods;
-        this.budgets = seen.budgets;
-        this.owners = seen.owners;
+    private DrainSnapshot(DrainSnapshot source, LabelSelector selector) {
+        this.nodes.putAll(source.nodes);
+        this.deployments.putAll(source.deployments);
+        this.statefulSets.putAll(source.statefulSets);
+        this.byApp.putAll(source.byApp);
+        this.pods = source.pods;
+        this.budgets = source.budgets;
+        this.owners = source.owners;
         this.selector = selector;
     }
 
@@ -91,7 +91,7 @@ final class DrainSnapshot {
     }
 
     /** Returns the node's evictable pods that the selector excludes. */
-    List<Pod> left(String node) {
+    List<Pod> excludedPods(String node) {
         return pods.stream()
                 .filter(each -> DrainedPods.node(each).equals(node) && DrainedPods.moves(each) && !moves(each))
                 .toList();
@@ -126,17 +126,17 @@ final class DrainSnapshot {
         return owners.app(pod);
     }
 
-    /** Whether the pod can be evicted without coordinating with a release, see {@link PodOwners#apart}. */
+    /** Whether the pod can be evicted without coordinating with a release, see {@link PodOwners#hasNoDeployment}. */
     boolean apart(Pod pod) {
-        return owners.apart(pod);
+        return owners.hasNoDeployment(pod);
     }
 
     /**
      * Returns the app's desired replicas, or its current pod count if that is unknown. Returns 0 for Jenkins agents,
      * which are not replaced.
      */
-    int wanted(String app) {
-        if (JenkinsAgents.are(app)) {
+    int desiredReplicas(String app) {
+        if (JenkinsAgents.isAgentGroup(app)) {
             return 0;
         }
         Optional<Integer> replicas = deployment(app)
@@ -151,11 +151,11 @@ final class DrainSnapshot {
      * Returns how many pods of a healthy app may be unavailable at once. Uses the app's budget if it has exactly one,
      * and otherwise the default.
      */
-    int atOnce(String app) {
-        List<Pod> its = of(app);
-        List<Budget> over = its.isEmpty() ? List.of() : budgets.over(its.get(0));
-        BudgetTerms terms = over.size() == 1 ? over.get(0).terms() : USUAL;
-        return terms.slack(wanted(app));
+    int maxUnavailable(String app) {
+        List<Pod> appPods = of(app);
+        List<Budget> covering = appPods.isEmpty() ? List.of() : budgets.covering(appPods.get(0));
+        BudgetTerms terms = covering.size() == 1 ? covering.get(0).terms() : DEFAULT_TERMS;
+        return terms.slack(desiredReplicas(app));
     }
 
     /** Returns the cached stable and canary objects of a Deployment, or empty for other kinds of workload. */
@@ -171,9 +171,9 @@ final class DrainSnapshot {
     /** Returns the app's available pods according to the caches. */
     int available(String app) {
         return sides(app)
-                .map(each -> EvictablePods.of(each, atOnce(app), "").certain())
+                .map(each -> EvictablePods.of(each, maxUnavailable(app), "").certain())
                 .orElseGet(() -> (int) of(app).stream()
-                        .filter(each -> DrainedPods.ready(each) && !DrainedPods.leaving(each))
+                        .filter(each -> DrainedPods.ready(each) && !DrainedPods.isTerminating(each))
                         .count());
     }
 }

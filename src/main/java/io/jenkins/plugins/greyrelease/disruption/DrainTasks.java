@@ -20,41 +20,42 @@ import java.util.TreeSet;
 /** Builds a {@link RoundTask} from a snapshot. */
 final class DrainTasks {
     /** The topology labels that identify a node's rack, most specific first. */
-    private static final List<String> RACK = List.of("topology.kubernetes.io/rack", "topology.kubernetes.io/zone");
+    private static final List<String> RACK_LABELS =
+            List.of("topology.kubernetes.io/rack", "topology.kubernetes.io/zone");
 
-    private final DrainSnapshot objects;
+    private final DrainSnapshot snapshot;
     private final Set<String> drained;
     /** Caches the eligible nodes for each combination of selector, affinity and tolerations. */
     private final Map<NodeFit, Optional<Set<String>>> allowed = new HashMap<>();
 
-    private DrainTasks(DrainSnapshot objects, Collection<String> drained) {
-        this.objects = objects;
+    private DrainTasks(DrainSnapshot snapshot, Collection<String> drained) {
+        this.snapshot = snapshot;
         this.drained = new TreeSet<>(drained);
     }
 
     /** @param drained the names of the nodes that remain to be drained */
-    static RoundTask of(DrainSnapshot objects, Collection<String> drained, int maxParallel) {
-        return new DrainTasks(objects, drained).make(maxParallel);
+    static RoundTask of(DrainSnapshot snapshot, Collection<String> drained, int maxParallel) {
+        return new DrainTasks(snapshot, drained).make(maxParallel);
     }
 
     private RoundTask make(int maxParallel) {
         Map<String, ResourceAmount> taken = new TreeMap<>();
         Map<String, Integer> atOnce = new TreeMap<>();
         List<RoundTask.Tenant> tenants = new ArrayList<>();
-        for (Pod pod : objects.pods()) {
+        for (Pod pod : snapshot.pods()) {
             String node = DrainedPods.node(pod);
             if (node.isEmpty() || PodState.ended(pod)) {
                 continue;
             }
-            if (objects.moves(pod) && !JenkinsAgents.is(pod)) {
-                String app = objects.app(pod);
-                atOnce.computeIfAbsent(app, objects::atOnce);
+            if (snapshot.moves(pod) && !JenkinsAgents.isAgent(pod)) {
+                String app = snapshot.app(pod);
+                atOnce.computeIfAbsent(app, snapshot::maxUnavailable);
                 tenants.add(tenant(pod, node, app));
             } else {
-                taken.merge(node, NodeFit.wants(pod.getSpec()), ResourceAmount::plus);
+                taken.merge(node, NodeFit.requests(pod.getSpec()), ResourceAmount::plus);
             }
         }
-        List<RoundTask.Node> nodes = objects.nodes().values().stream()
+        List<RoundTask.Node> nodes = snapshot.nodes().values().stream()
                 .map(each -> node(each, taken.getOrDefault(each.getMetadata().getName(), ResourceAmount.NONE)))
                 .toList();
         List<RoundTask.Allowance> allowances = atOnce.entrySet().stream()
@@ -66,11 +67,12 @@ final class DrainTasks {
     private RoundTask.Node node(Node node, ResourceAmount taken) {
         String name = node.getMetadata().getName();
         boolean open = !NodeLabels.cordoned(node) && NodeHealth.ready(node);
-        return new RoundTask.Node(name, rack(node), NodeFit.room(node).minus(taken), drained.contains(name), open);
+        return new RoundTask.Node(
+                name, rack(node), NodeFit.allocatable(node).minus(taken), drained.contains(name), open);
     }
 
     static String rack(Node node) {
-        return RACK.stream()
+        return RACK_LABELS.stream()
                 .map(key -> Workloads.label(node, key))
                 .filter(value -> !value.isEmpty())
                 .findFirst()
@@ -81,30 +83,30 @@ final class DrainTasks {
         return new RoundTask.Tenant(
                 DrainedPods.name(pod),
                 node,
-                NodeFit.wants(pod.getSpec()),
+                NodeFit.requests(pod.getSpec()),
                 List.of(app),
                 nodes(pod),
                 spreadsOverRacks(pod),
-                NodeFit.apart(pod.getSpec()) ? app : "");
+                NodeFit.hasHostAntiAffinity(pod.getSpec()) ? app : "");
     }
 
     private static boolean spreadsOverRacks(Pod pod) {
         return pod.getSpec().getTopologySpreadConstraints() != null
                 && pod.getSpec().getTopologySpreadConstraints().stream()
                         .anyMatch(each -> "DoNotSchedule".equals(each.getWhenUnsatisfiable())
-                                && RACK.contains(each.getTopologyKey()));
+                                && RACK_LABELS.contains(each.getTopologyKey()));
     }
 
     private Optional<Set<String>> nodes(Pod pod) {
         NodeFit fit = NodeFit.of(pod.getSpec());
         return allowed.computeIfAbsent(fit, key -> {
             Set<String> names = new TreeSet<>();
-            for (Node each : objects.nodes().values()) {
+            for (Node each : snapshot.nodes().values()) {
                 if (fit.allows(each)) {
                     names.add(each.getMetadata().getName());
                 }
             }
-            return names.size() == objects.nodes().size() ? Optional.empty() : Optional.of(names);
+            return names.size() == snapshot.nodes().size() ? Optional.empty() : Optional.of(names);
         });
     }
 }

@@ -43,7 +43,7 @@ final class DrainedPods {
         return !mirror(pod) && !ofDaemonSet(pod) && !PodState.ended(pod);
     }
 
-    static boolean leaving(Pod pod) {
+    static boolean isTerminating(Pod pod) {
         return pod.getMetadata().getDeletionTimestamp() != null;
     }
 
@@ -54,7 +54,7 @@ final class DrainedPods {
     }
 
     /** Whether the pod has an emptyDir volume, whose data is lost on eviction. */
-    static boolean keepsDataHere(Pod pod) {
+    static boolean hasEmptyDir(Pod pod) {
         return pod.getSpec().getVolumes() != null
                 && pod.getSpec().getVolumes().stream().anyMatch(each -> each.getEmptyDir() != null);
     }

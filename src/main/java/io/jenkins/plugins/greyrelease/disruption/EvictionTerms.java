@@ -22,12 +22,14 @@ public record EvictionTerms(
         LabelSelector selector,
         Optional<String> agent) {
     /** The default: all pods that can be evicted without data loss, with their own grace periods. */
-    public static final EvictionTerms USUAL =
+    public static final EvictionTerms DEFAULT =
             new EvictionTerms(false, false, Optional.empty(), Selector.EVERYTHING, Optional.empty());
 
     /** Explains why an isolated pod must stay; empty if the pod is not isolated, or may be evicted anyway. */
     Optional<String> keepsIsolated(Pod pod) {
-        return force || DrainedPods.leaving(pod) || DrainedPods.controller(pod).isPresent()
+        return force
+                        || DrainedPods.isTerminating(pod)
+                        || DrainedPods.controller(pod).isPresent()
                 ? Optional.empty()
                 : IsolatedPod.read("", pod).map(IsolatedPod::drainProblem);
     }

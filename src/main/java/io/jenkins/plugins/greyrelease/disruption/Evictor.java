@@ -15,14 +15,14 @@ import java.util.function.BooleanSupplier;
 
 /** Evicts pods one at a time, and stops at the first rejected eviction. Runs on the maintenance's serial executor. */
 final class Evictor {
-    private final DrainContext setting;
-    private final BooleanSupplier enough;
+    private final DrainContext context;
+    private final BooleanSupplier shouldStop;
     private final List<String> evicted = new ArrayList<>();
 
-    /** @param enough checked before each pod; returns true to stop evicting */
-    Evictor(DrainContext setting, BooleanSupplier enough) {
-        this.setting = setting;
-        this.enough = enough;
+    /** @param shouldStop checked before each pod; returns true to stop evicting */
+    Evictor(DrainContext context, BooleanSupplier shouldStop) {
+        this.context = context;
+        this.shouldStop = shouldStop;
     }
 
     /** Returns the live list of the UIDs of evicted pods. */
@@ -38,36 +38,36 @@ final class Evictor {
     }
 
     private void next(Deque<Pod> queue, CompletableFuture<Void> done) {
-        if (queue.isEmpty() || enough.getAsBoolean()) {
+        if (queue.isEmpty() || shouldStop.getAsBoolean()) {
             done.complete(null);
             return;
         }
         Pod pod = queue.remove();
         String namespace = pod.getMetadata().getNamespace();
         String name = pod.getMetadata().getName();
-        DeleteOptions exactly = new DeleteOptions(
+        DeleteOptions options = new DeleteOptions(
                 Propagation.BACKGROUND,
                 Optional.of(pod.getMetadata().getUid()),
                 // Require an unready pod to be unchanged. If it has just become ready, evicting it needs a reservation.
                 DrainedPods.ready(pod)
                         ? Optional.empty()
                         : Optional.of(pod.getMetadata().getResourceVersion()),
-                setting.gracePeriod().map(each -> (int) each.toSeconds()));
-        setting.cluster()
-                .evict(namespace, name, exactly)
+                context.gracePeriod().map(each -> (int) each.toSeconds()));
+        context.cluster()
+                .evict(namespace, name, options)
                 .whenCompleteAsync(
-                        (answer, failure) -> {
+                        (response, failure) -> {
                             KubeException cause = failure == null ? null : cause(failure);
                             if (cause == null) {
                                 evicted.add(pod.getMetadata().getUid());
-                                setting.log("evicted pod " + DrainedPods.name(pod) + " from " + DrainedPods.node(pod));
+                                context.log("evicted pod " + DrainedPods.name(pod) + " from " + DrainedPods.node(pod));
                             } else if (cause.reason() != Reason.NOT_FOUND) {
                                 done.completeExceptionally(cause);
                                 return;
                             }
                             next(queue, done);
                         },
-                        setting.serial());
+                        context.serial());
     }
 
     /** Unwraps the cluster client's exception. Any other exception is a bug, and is wrapped with its message. */

@@ -8,28 +8,29 @@ import java.util.Map;
 
 /** Groups identical messages, so that 200 nodes do not produce 200 equal lines. */
 final class GroupedLines {
-    private static final int SHOWN = 5;
+    private static final int MAX_LISTED = 5;
 
     private final Map<String, List<String>> found = new LinkedHashMap<>();
 
     /** Lists the first few names and the number of remaining names. */
     static String of(Collection<String> names) {
-        String first = String.join(", ", names.stream().limit(SHOWN).toList());
-        return names.size() > SHOWN ? first + " and " + (names.size() - SHOWN) + " more" : first;
+        String first = String.join(", ", names.stream().limit(MAX_LISTED).toList());
+        return names.size() > MAX_LISTED ? first + " and " + (names.size() - MAX_LISTED) + " more" : first;
     }
 
     /** Records a problem for the named object. */
-    void add(String name, String matter) {
-        found.computeIfAbsent(matter, key -> new ArrayList<>()).add(name);
+    void add(String name, String problem) {
+        found.computeIfAbsent(problem, key -> new ArrayList<>()).add(name);
     }
 
     /** Returns one line for each of the first few objects with a problem, and a summary line for the rest. */
     List<String> lines() {
         List<String> lines = new ArrayList<>();
-        found.forEach((matter, names) -> {
-            names.stream().limit(SHOWN).forEach(name -> lines.add(name + " " + matter));
-            if (names.size() > SHOWN) {
-                lines.add("the same holds for " + (names.size() - SHOWN) + " more, such as " + names.get(SHOWN));
+        found.forEach((problem, names) -> {
+            names.stream().limit(MAX_LISTED).forEach(name -> lines.add(name + " " + problem));
+            if (names.size() > MAX_LISTED) {
+                lines.add("the same holds for " + (names.size() - MAX_LISTED) + " more, such as "
+                        + names.get(MAX_LISTED));
             }
         });
         return lines;

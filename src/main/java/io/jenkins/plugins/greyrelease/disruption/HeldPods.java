@@ -18,12 +18,12 @@ import java.util.function.Supplier;
  */
 final class HeldPods {
     /** The typical startup time of a replacement pod. */
-    private static final Duration STARTS = Duration.ofSeconds(20);
+    private static final Duration POD_STARTUP_DELAY = Duration.ofSeconds(20);
 
-    private static final Duration FIRST = Duration.ofSeconds(10);
-    private static final Duration AGAIN = Duration.ofMinutes(5);
+    private static final Duration FIRST_LOG_DELAY = Duration.ofSeconds(10);
+    private static final Duration LOG_INTERVAL = Duration.ofMinutes(5);
 
-    private final DrainContext setting;
+    private final DrainContext context;
     private final Map<String, Held> apps = new HashMap<>();
 
     /**
@@ -33,10 +33,10 @@ final class HeldPods {
      * @param said whether a line has been logged
      * @param next the time of the next line if there is no progress
      */
-    private record Held(Instant since, int evicted, boolean said, Duration next) {}
+    private record Held(Instant since, int evicted, boolean logged, Duration next) {}
 
-    HeldPods(DrainContext setting) {
-        this.setting = setting;
+    HeldPods(DrainContext context) {
+        this.context = context;
     }
 
     /**
@@ -44,39 +44,45 @@ final class HeldPods {
      *
      * @param waiting the app's pods on the round's nodes
      * @param drain provides the reason why they remain
-     * @param lacking a description of the app's missing pods, or null if none are missing
+     * @param shortage a description of the app's missing pods, or null if none are missing
      */
-    void look(DrainSnapshot objects, String app, List<Pod> waiting, AppDrain drain, String lacking) {
-        List<Pod> held =
-                waiting.stream().filter(each -> !DrainedPods.leaving(each)).toList();
-        if (!held.isEmpty() && !drain.standing().isEmpty()) {
-            look(app, drain.total(), FIRST, () -> words(objects, held) + " (" + drain.standing() + ")");
-        } else if (waiting.isEmpty() && lacking != null) {
-            look(app, drain.total(), STARTS, () -> lacking + "; the pods in place of those evicted do not serve yet");
+    void update(DrainSnapshot snapshot, String app, List<Pod> waiting, AppDrain drain, String shortage) {
+        List<Pod> held = waiting.stream()
+                .filter(each -> !DrainedPods.isTerminating(each))
+                .toList();
+        if (!held.isEmpty() && !drain.waitReason().isEmpty()) {
+            look(app, drain.total(), FIRST_LOG_DELAY, () -> describe(snapshot, held) + " (" + drain.waitReason() + ")");
+        } else if (waiting.isEmpty() && shortage != null) {
+            look(
+                    app,
+                    drain.total(),
+                    POD_STARTUP_DELAY,
+                    () -> shortage + "; the pods in place of those evicted do not serve yet");
         } else {
             apps.remove(app);
         }
     }
 
-    private void look(String app, int evicted, Duration first, Supplier<String> what) {
-        Duration now = setting.elapsed();
+    private void look(String app, int evicted, Duration first, Supplier<String> message) {
+        Duration now = context.elapsed();
         Held known = apps.get(app);
         if (known == null || known.evicted() != evicted) {
-            boolean said = known != null && known.said();
+            boolean logged = known != null && known.logged();
             Duration next = now.plus(first);
-            next = said && known.next().compareTo(next) > 0 ? known.next() : next;
-            apps.put(app, new Held(setting.scheduler().now(), evicted, said, next));
-            setting.lookAfter(next.minus(now));
+            next = logged && known.next().compareTo(next) > 0 ? known.next() : next;
+            apps.put(app, new Held(context.scheduler().now(), evicted, logged, next));
+            context.reconcileAfter(next.minus(now));
         } else if (now.compareTo(known.next()) >= 0) {
-            setting.log("waits since " + known.since().truncatedTo(ChronoUnit.SECONDS) + ": " + what.get());
-            apps.put(app, new Held(known.since(), evicted, true, now.plus(AGAIN)));
-            setting.lookAfter(AGAIN);
+            context.log("waits since " + known.since().truncatedTo(ChronoUnit.SECONDS) + ": " + message.get());
+            apps.put(app, new Held(known.since(), evicted, true, now.plus(LOG_INTERVAL)));
+            context.reconcileAfter(LOG_INTERVAL);
         }
     }
 
-    private static String words(DrainSnapshot objects, List<Pod> held) {
-        List<String> budgets =
-                objects.budgets().over(held.get(0)).stream().map(Budget::name).toList();
+    private static String describe(DrainSnapshot snapshot, List<Pod> held) {
+        List<String> budgets = snapshot.budgets().covering(held.get(0)).stream()
+                .map(Budget::name)
+                .toList();
         List<String> pods = held.stream()
                 .map(each -> DrainedPods.name(each) + " on " + DrainedPods.node(each))
                 .toList();

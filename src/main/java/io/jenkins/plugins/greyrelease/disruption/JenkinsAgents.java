@@ -9,30 +9,30 @@ import java.util.Map;
  */
 final class JenkinsAgents {
     /** The label prefix that all versions of that plugin use. */
-    private static final String LABELS = "jenkins/";
+    private static final String LABEL_PREFIX = "jenkins/";
 
-    private static final String NAMED = "/agents of Jenkins";
+    private static final String APP_SUFFIX = "/agents of Jenkins";
 
     private JenkinsAgents() {}
 
-    static boolean is(Pod pod) {
+    static boolean isAgent(Pod pod) {
         Map<String, String> labels = pod.getMetadata().getLabels();
         return labels != null
-                && labels.keySet().stream().anyMatch(each -> each.startsWith(LABELS))
+                && labels.keySet().stream().anyMatch(each -> each.startsWith(LABEL_PREFIX))
                 && DrainedPods.controller(pod).isEmpty();
     }
 
     /** All agents in a namespace count as one app, so that they share one log line. */
     static String app(Pod pod) {
-        return pod.getMetadata().getNamespace() + NAMED;
+        return pod.getMetadata().getNamespace() + APP_SUFFIX;
     }
 
-    static boolean are(String app) {
-        return app.endsWith(NAMED);
+    static boolean isAgentGroup(String app) {
+        return app.endsWith(APP_SUFFIX);
     }
 
     /** Returns the pod's name, with its build URL if known. */
-    static String named(Pod pod) {
+    static String describe(Pod pod) {
         Map<String, String> annotations = pod.getMetadata().getAnnotations();
         String build = annotations == null ? null : annotations.get("buildUrl");
         return DrainedPods.name(pod) + (build == null ? "" : " (" + build + ")");

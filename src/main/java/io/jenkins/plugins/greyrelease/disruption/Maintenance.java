@@ -19,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
  * executor.
  */
 public final class Maintenance {
-    private static final Duration GIVE_UP = Duration.ofSeconds(5);
+    private static final Duration LEASE_RELEASE_TIMEOUT = Duration.ofSeconds(5);
 
     private final MaintenanceSpec spec;
     private final MaintenanceHooks hooks;
@@ -27,9 +27,9 @@ public final class Maintenance {
     private final SerialExecutor serial;
     private final DrainLease lease;
     private final DrainInformers informers;
-    private final RoundSequence course;
+    private final RoundSequence rounds;
     private final CompletableFuture<MaintenanceResult> result = new CompletableFuture<>();
-    private volatile String waiting = "";
+    private volatile String waitReason = "";
     private boolean ending;
     private String stoppedBy;
 
@@ -38,9 +38,9 @@ public final class Maintenance {
         this.spec = spec;
         this.hooks = hooks;
         this.scheduler = scheduler;
-        this.serial = new SerialExecutor(scheduler, this::broken);
+        this.serial = new SerialExecutor(scheduler, this::onUnexpectedError);
         this.lease = new DrainLease(cluster, spec.id(), scheduler, ids, serial);
-        DrainContext setting = new DrainContext(
+        DrainContext context = new DrainContext(
                 spec.id(),
                 cluster,
                 scheduler,
@@ -49,25 +49,25 @@ public final class Maintenance {
                 lease,
                 hooks::log,
                 spec.pods().gracePeriod(),
-                this::look);
+                this::reconcile);
         DoneElsewhere elsewhere = new DoneElsewhere(spec.id());
         this.informers = new DrainInformers(
                 cluster,
                 scheduler,
                 ids,
-                () -> serial.execute(this::look),
-                elsewhere::seen,
+                () -> serial.execute(this::reconcile),
+                elsewhere::onNode,
                 spec.pods().selector());
-        this.course = new RoundSequence(spec, setting, informers, hooks, elsewhere, this::end);
+        this.rounds = new RoundSequence(spec, context, informers, hooks, elsewhere, this::end);
     }
 
     /** Starts the maintenance. Failures are reported in the result; the future fails only on a bug. */
     public CompletableFuture<MaintenanceResult> start() {
         informers.open();
         if (!spec.dryRun()) {
-            serial.execute(() -> lease.acquire(this::look));
+            serial.execute(() -> lease.acquire(this::reconcile));
         }
-        scheduler.after(spec.drainTimeout(), () -> serial.execute(this::unread));
+        scheduler.after(spec.drainTimeout(), () -> serial.execute(this::onStartTimeout));
         return result;
     }
 
@@ -75,57 +75,59 @@ public final class Maintenance {
     public void stop(String by) {
         serial.execute(() -> {
             stoppedBy = stoppedBy == null ? by : stoppedBy;
-            course.stop(by);
-            look();
+            rounds.stop(by);
+            reconcile();
         });
     }
 
     /** Describes the current activity. May be called from any thread. */
     public String status() {
-        String reason = waiting;
-        return reason.isEmpty() ? course.doing() : reason;
+        String reason = waitReason;
+        return reason.isEmpty() ? rounds.activity() : reason;
     }
 
-    private void broken(RuntimeException defect) {
+    private void onUnexpectedError(RuntimeException defect) {
         informers.close();
         result.completeExceptionally(defect);
     }
 
-    private void unread() {
-        boolean waits = informers.problem().isEmpty() && !lease.other().isEmpty();
+    private void onStartTimeout() {
+        boolean waits = informers.problem().isEmpty() && !lease.otherHolder().isEmpty();
         if (waits && !result.isDone()) {
             // Wait for the other run without a time limit.
-            scheduler.after(spec.drainTimeout(), () -> serial.execute(this::unread));
-        } else if (!course.began() && !result.isDone()) {
-            String why = informers.problem().map(Throwable::getMessage).orElse(status());
-            end(Outcome.OPEN, why + "; nothing was touched. Run it again when that has ended");
+            scheduler.after(spec.drainTimeout(), () -> serial.execute(this::onStartTimeout));
+        } else if (!rounds.hasStarted() && !result.isDone()) {
+            String reason = informers.problem().map(Throwable::getMessage).orElse(status());
+            end(Outcome.OPEN, reason + "; nothing was touched. Run it again when that has ended");
         }
     }
 
-    private void look() {
+    private void reconcile() {
         if (result.isDone() || ending) {
             return;
         }
         if (lease.lost()) {
-            end(Outcome.OPEN, "this process was cut off for so long that " + lease.other() + " goes on with it");
-        } else if (!course.busy() && (!informers.synced() || !spec.dryRun() && !lease.fresh())) {
+            end(Outcome.OPEN, "this process was cut off for so long that " + lease.otherHolder() + " goes on with it");
+        } else if (!rounds.busy() && (!informers.synced() || !spec.dryRun() && !lease.fresh())) {
             hold();
-        } else if (!course.busy()) {
-            waiting = "";
-            course.look();
+        } else if (!rounds.busy()) {
+            waitReason = "";
+            rounds.reconcile();
         }
     }
 
     /** Handles the state in which the caches are not synced or the Lease is not held. */
     private void hold() {
         Optional<KubeException> forbidden = informers.forbidden().or(lease::forbidden);
-        if (!course.began() && forbidden.isPresent()) {
+        if (!rounds.hasStarted() && forbidden.isPresent()) {
             end(Outcome.REFUSED, forbidden.get().getMessage());
-        } else if (!course.began() && stoppedBy != null) {
+        } else if (!rounds.hasStarted() && stoppedBy != null) {
             end(Outcome.ABORTED, "stopped by " + stoppedBy + " before anything was touched");
-        } else if (!course.began() && !lease.other().isEmpty() && !waiting.contains(lease.other())) {
-            waiting = "waits for " + lease.other() + ", which drains the same nodes";
-            hooks.log(waiting);
+        } else if (!rounds.hasStarted()
+                && !lease.otherHolder().isEmpty()
+                && !waitReason.contains(lease.otherHolder())) {
+            waitReason = "waits for " + lease.otherHolder() + ", which drains the same nodes";
+            hooks.log(waitReason);
         }
     }
 
@@ -133,13 +135,13 @@ public final class Maintenance {
         if (ending) {
             return;
         }
-        waiting = "ended";
+        waitReason = "ended";
         ending = true;
         informers.close();
-        course.close();
-        MaintenanceResult ended = course.result(outcome, reason);
+        rounds.close();
+        MaintenanceResult ended = rounds.result(outcome, reason);
         // If the Lease cannot be released in time, it expires.
-        scheduler.after(GIVE_UP, () -> result.complete(ended));
-        lease.giveUp().thenRun(() -> result.complete(ended));
+        scheduler.after(LEASE_RELEASE_TIMEOUT, () -> result.complete(ended));
+        lease.release().thenRun(() -> result.complete(ended));
     }
 }

@@ -14,7 +14,7 @@ final class MaintenanceProgress {
     private int rounds;
 
     /** Updates the remaining work from the plan made before a round. */
-    void left(NodeChoice choice, RoundPlan plan) {
+    void updatePlan(NodeChoice choice, RoundPlan plan) {
         skipped = choice.skipped();
         number = Math.max(number, choice.last());
         rounds = number + plan.rounds().size() - (choice.round().isEmpty() ? 0 : 1);
@@ -30,7 +30,7 @@ final class MaintenanceProgress {
         return rounds;
     }
 
-    void begin() {
+    void startRound() {
         number++;
     }
 
@@ -41,13 +41,13 @@ final class MaintenanceProgress {
     }
 
     /** Returns the nodes of all finished rounds. */
-    List<String> through() {
+    List<String> finishedNodes() {
         return worked.stream().flatMap(List::stream).distinct().toList();
     }
 
-    /** @param underWay the unfinished round, or null */
-    MaintenanceResult result(Outcome outcome, String reason, DrainRound underWay) {
-        int here = underWay == null ? 0 : underWay.evicted();
-        return new MaintenanceResult(outcome, reason, worked, skipped, evicted + here);
+    /** @param inProgress the unfinished round, or null */
+    MaintenanceResult result(Outcome outcome, String reason, DrainRound inProgress) {
+        int evictedInRound = inProgress == null ? 0 : inProgress.evicted();
+        return new MaintenanceResult(outcome, reason, worked, skipped, evicted + evictedInRound);
     }
 }

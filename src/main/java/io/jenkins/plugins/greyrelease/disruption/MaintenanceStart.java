@@ -19,48 +19,49 @@ import java.util.List;
 record MaintenanceStart(NodeChoice choice, RoundPlan plan, List<String> problems, List<String> notes) {
 
     /** The maximum number of rounds that a dry run lists. */
-    private static final int SHOWN = 20;
+    private static final int MAX_LISTED_ROUNDS = 20;
 
     /** @param elsewhere nodes that another run has finished in the meantime */
-    static MaintenanceStart of(DrainSnapshot objects, MaintenanceSpec spec, List<String> elsewhere, Instant now) {
+    static MaintenanceStart of(DrainSnapshot snapshot, MaintenanceSpec spec, List<String> elsewhere, Instant now) {
         Problems problems = new Problems();
-        NodeChoice all = NodeChoice.of(objects, spec, problems);
+        NodeChoice all = NodeChoice.of(snapshot, spec, problems);
         NodeChoice choice = all.without(elsewhere);
-        DrainReview review = DrainReview.of(objects, choice.todo(), spec.pods(), now);
+        DrainReview review = DrainReview.of(snapshot, choice.todo(), spec.pods(), now);
         review.problems().forEach(problems::add);
         List<String> left = new ArrayList<>(choice.todo());
         left.addAll(choice.round());
-        RoundPlan plan = RoundPlanner.plan(DrainTasks.of(objects, left, spec.maxParallel()));
+        RoundPlan plan = RoundPlanner.plan(DrainTasks.of(snapshot, left, spec.maxParallel()));
         if (choice.round().isEmpty()) {
             plan.crowded()
                     .forEach((node, pod) -> problems.add("pod " + pod + " on " + node
                             + " finds no room on the nodes left; add a node, or free one"));
         }
-        if (problems.none()
+        if (problems.isEmpty()
                 && all.todo().isEmpty()
                 && left.isEmpty()
                 && choice.done().isEmpty()) {
             problems.add("no node is left to be drained: " + choice.skipped() + " were cordoned by somebody else");
         }
         List<String> notes = notes(spec, choice, plan, review);
-        List<String> through = new ArrayList<>(all.todo());
-        through.removeAll(choice.todo());
-        if (!through.isEmpty()) {
-            notes.add(0, DoneElsewhere.words(through));
+        List<String> finishedElsewhere = new ArrayList<>(all.todo());
+        finishedElsewhere.removeAll(choice.todo());
+        if (!finishedElsewhere.isEmpty()) {
+            notes.add(0, DoneElsewhere.describe(finishedElsewhere));
         }
         return new MaintenanceStart(choice, plan, problems.found(), notes);
     }
 
     /** Describes the planned rounds and the pods that each evicts. Later rounds may be replanned during a real run. */
-    List<String> rounds(DrainSnapshot objects) {
+    List<String> rounds(DrainSnapshot snapshot) {
         List<String> lines = new ArrayList<>();
         if (!choice.round().isEmpty()) {
             lines.add("would go on with " + GroupedLines.of(choice.round()) + ", which it has cordoned before");
         }
-        for (List<String> nodes : plan.rounds().stream().limit(SHOWN).toList()) {
+        for (List<String> nodes :
+                plan.rounds().stream().limit(MAX_LISTED_ROUNDS).toList()) {
             List<String> pods = nodes.stream()
-                    .flatMap(node -> objects.moving(node).stream())
-                    .filter(each -> !JenkinsAgents.is(each))
+                    .flatMap(node -> snapshot.moving(node).stream())
+                    .filter(each -> !JenkinsAgents.isAgent(each))
                     .map(DrainedPods::name)
                     .toList();
             lines.add("would drain " + String.join(", ", nodes) + ": "
@@ -68,8 +69,8 @@ record MaintenanceStart(NodeChoice choice, RoundPlan plan, List<String> problems
                             ? "no pod has to go"
                             : "evict " + CountText.of(pods.size(), "pod") + " (" + GroupedLines.of(pods) + ")"));
         }
-        if (plan.rounds().size() > SHOWN) {
-            lines.add("and so on, " + (plan.rounds().size() - SHOWN) + " rounds more");
+        if (plan.rounds().size() > MAX_LISTED_ROUNDS) {
+            lines.add("and so on, " + (plan.rounds().size() - MAX_LISTED_ROUNDS) + " rounds more");
         }
         lines.add("nothing was touched: this is a dry run");
         return lines;

@@ -23,8 +23,8 @@ record NextRound(List<String> nodes, TreeSet<String> down) {
      * @param planned the next round as allowed by budgets, racks and capacity; any subset is also allowed
      * @param todo all remaining nodes
      */
-    static NextRound of(DrainSnapshot objects, Collection<String> planned, Collection<String> todo, int maxParallel) {
-        TreeSet<String> down = NodeHealth.down(objects);
+    static NextRound of(DrainSnapshot snapshot, Collection<String> planned, Collection<String> todo, int maxParallel) {
+        TreeSet<String> down = NodeHealth.down(snapshot);
         List<String> nodes =
                 new ArrayList<>(planned.stream().filter(down::contains).toList());
         planned.stream()

@@ -25,16 +25,16 @@ record NodeChoice(
         List<String> todo, List<String> round, List<String> done, List<String> skipped, int last, boolean ended) {
 
     /** Classifies the nodes and adds any errors to {@code problems}. */
-    static NodeChoice of(DrainSnapshot objects, MaintenanceSpec spec, Problems problems) {
+    static NodeChoice of(DrainSnapshot snapshot, MaintenanceSpec spec, Problems problems) {
         List<String> todo = new ArrayList<>();
         List<String> round = new ArrayList<>();
         List<String> done = new ArrayList<>();
         List<String> skipped = new ArrayList<>();
         int last = 0;
         boolean ended = false;
-        for (String name : names(objects, spec, problems)) {
-            Node node = objects.nodes().get(name);
-            Optional<NodeLabels> mark = NodeLabels.on(node);
+        for (String name : names(snapshot, spec, problems)) {
+            Node node = snapshot.nodes().get(name);
+            Optional<NodeLabels> mark = NodeLabels.read(node);
             boolean ours = mark.filter(each -> each.id().equals(spec.id())).isPresent();
             last = Math.max(last, ours ? mark.get().round() : 0);
             if (mark.isPresent() && !ours) {
@@ -59,11 +59,11 @@ record NodeChoice(
         return new NodeChoice(todo, round, done, skipped, last, ended);
     }
 
-    private static TreeSet<String> names(DrainSnapshot objects, MaintenanceSpec spec, Problems problems) {
+    private static TreeSet<String> names(DrainSnapshot snapshot, MaintenanceSpec spec, Problems problems) {
         TreeSet<String> names = new TreeSet<>();
         for (String term : spec.nodes()) {
-            List<String> found = objects.nodes().values().stream()
-                    .filter(node -> isMeant(node, term))
+            List<String> found = snapshot.nodes().values().stream()
+                    .filter(node -> matches(node, term))
                     .map(node -> node.getMetadata().getName())
                     .toList();
             if (found.isEmpty()) {
@@ -79,7 +79,7 @@ record NodeChoice(
         return names;
     }
 
-    private static boolean isMeant(Node node, String term) {
+    private static boolean matches(Node node, String term) {
         if (!term.contains("=")) {
             return term.equals(node.getMetadata().getName());
         }
@@ -92,9 +92,9 @@ record NodeChoice(
     }
 
     /** Whether the block has finished for the round, which is only waiting for its nodes to return. */
-    boolean returning(DrainSnapshot objects) {
+    boolean returning(DrainSnapshot snapshot) {
         return round.stream()
-                .flatMap(name -> NodeLabels.on(objects.nodes().get(name)).stream())
+                .flatMap(name -> NodeLabels.read(snapshot.nodes().get(name)).stream())
                 .anyMatch(mark -> mark.phase() == NodeLabels.Phase.RETURNING);
     }
 
@@ -102,18 +102,18 @@ record NodeChoice(
      * Returns a copy without finished nodes. A node that was recreated has lost its labels and would otherwise be
      * drained again.
      */
-    NodeChoice without(Collection<String> through) {
+    NodeChoice without(Collection<String> finished) {
         List<String> left =
-                todo.stream().filter(each -> !through.contains(each)).toList();
+                todo.stream().filter(each -> !finished.contains(each)).toList();
         return new NodeChoice(left, round, done, skipped, last, ended);
     }
 
     /** Returns the nodes labelled by this maintenance, followed by the given nodes. */
-    List<String> marked(List<String> also) {
+    List<String> marked(List<String> additional) {
         Set<String> all = new LinkedHashSet<>(round);
         all.addAll(done);
-        all.removeAll(also);
-        all.addAll(also);
+        all.removeAll(additional);
+        all.addAll(additional);
         return List.copyOf(all);
     }
 }

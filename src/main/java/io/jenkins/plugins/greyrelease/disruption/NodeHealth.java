@@ -12,11 +12,11 @@ public final class NodeHealth {
 
     /** Whether the node is Ready. A node without a Ready condition counts as Ready. */
     public static boolean ready(Node node) {
-        return trouble(node).isEmpty();
+        return notReadyReason(node).isEmpty();
     }
 
     /** Returns the reason from the Ready condition if the node is not Ready. */
-    static Optional<String> trouble(Node node) {
+    static Optional<String> notReadyReason(Node node) {
         List<NodeCondition> conditions =
                 node.getStatus() == null || node.getStatus().getConditions() == null
                         ? List.of()
@@ -28,7 +28,7 @@ public final class NodeHealth {
     }
 
     /** Returns the boot id, which changes on every boot, or an empty string if the node reports none. */
-    static String boot(Node node) {
+    static String bootId(Node node) {
         return node.getStatus() == null
                         || node.getStatus().getNodeInfo() == null
                         || node.getStatus().getNodeInfo().getBootID() == null
@@ -37,9 +37,9 @@ public final class NodeHealth {
     }
 
     /** All nodes of the cluster that are not Ready. */
-    static TreeSet<String> down(DrainSnapshot objects) {
+    static TreeSet<String> down(DrainSnapshot snapshot) {
         TreeSet<String> down = new TreeSet<>();
-        objects.nodes().forEach((name, node) -> {
+        snapshot.nodes().forEach((name, node) -> {
             if (!ready(node)) {
                 down.add(name);
             }

@@ -50,7 +50,7 @@ public record NodeLabels(String id, Phase phase, int round) {
     }
 
     /** Reads a node's labels. An unknown phase counts as DRAINING, so the drain is repeated. */
-    public static Optional<NodeLabels> on(Node node) {
+    public static Optional<NodeLabels> read(Node node) {
         String id = Workloads.label(node, ID);
         if (id.isEmpty()) {
             return Optional.empty();
@@ -65,26 +65,26 @@ public record NodeLabels(String id, Phase phase, int round) {
         return Optional.of(new NodeLabels(id, Phase.DRAINING, number));
     }
 
-    NodeLabels in(Phase next) {
+    NodeLabels withPhase(Phase next) {
         return new NodeLabels(id, next, round);
     }
 
     /** Returns the node with these labels. It is cordoned before the DONE phase and uncordoned from then on. */
     Node put(Node node) {
-        boolean away = phase.compareTo(Phase.DONE) < 0;
+        boolean cordoned = phase.compareTo(Phase.DONE) < 0;
         Map<String, String> labels = labels(node);
         labels.put(ID, id);
         labels.put(PHASE, phase.label());
         labels.put(ROUND, Integer.toString(round));
         Map<String, String> annotations = annotations(node);
-        if (phase == Phase.DRAINING && !NodeHealth.boot(node).isEmpty()) {
-            annotations.put(BOOT, NodeHealth.boot(node));
+        if (phase == Phase.DRAINING && !NodeHealth.bootId(node).isEmpty()) {
+            annotations.put(BOOT, NodeHealth.bootId(node));
         }
-        return with(node, labels, annotations, away);
+        return with(node, labels, annotations, cordoned);
     }
 
     /** Returns the node uncordoned and without maintenance labels. */
-    static Node off(Node node) {
+    static Node remove(Node node) {
         Map<String, String> labels = labels(node);
         labels.remove(ID);
         labels.remove(PHASE);
@@ -95,7 +95,7 @@ public record NodeLabels(String id, Phase phase, int round) {
     }
 
     /** Returns the boot id recorded when the node was cordoned, or an empty string. */
-    static String boot(Node node) {
+    static String recordedBootId(Node node) {
         return annotations(node).getOrDefault(BOOT, "");
     }
 

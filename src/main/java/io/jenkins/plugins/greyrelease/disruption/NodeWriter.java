@@ -19,17 +19,17 @@ import java.util.function.Function;
 
 /** Writes maintenance labels to nodes one at a time, each conditional on the resourceVersion of a fresh read. */
 final class NodeWriter {
-    private static final Duration UNHELD = Duration.ofSeconds(1);
+    private static final Duration LEASE_RETRY_INTERVAL = Duration.ofSeconds(1);
 
-    private final DrainContext setting;
+    private final DrainContext context;
     private final Backoff backoff;
-    private final Consumer<Node> written;
+    private final Consumer<Node> onWritten;
 
-    /** @param written receives each node as returned by the API server */
-    NodeWriter(DrainContext setting, Consumer<Node> written) {
-        this.setting = setting;
-        this.written = written;
-        this.backoff = new Backoff(setting.ids(), Duration.ofMillis(500), Duration.ofSeconds(30));
+    /** @param onWritten receives each node as returned by the API server */
+    NodeWriter(DrainContext context, Consumer<Node> onWritten) {
+        this.context = context;
+        this.onWritten = onWritten;
+        this.backoff = new Backoff(context.ids(), Duration.ofMillis(500), Duration.ofSeconds(30));
     }
 
     /**
@@ -39,10 +39,10 @@ final class NodeWriter {
      */
     CompletableFuture<List<String>> take(Collection<String> names, int round) {
         TreeSet<String> taken = new TreeSet<>();
-        NodeLabels mark = new NodeLabels(setting.id(), NodeLabels.Phase.DRAINING, round);
+        NodeLabels mark = new NodeLabels(context.id(), NodeLabels.Phase.DRAINING, round);
         return write(names, node -> {
                     boolean free =
-                            !NodeLabels.cordoned(node) && NodeLabels.on(node).isEmpty();
+                            !NodeLabels.cordoned(node) && NodeLabels.read(node).isEmpty();
                     boolean ours = free || ours(node).isPresent();
                     if (ours) {
                         taken.add(node.getMetadata().getName());
@@ -54,16 +54,16 @@ final class NodeWriter {
 
     /** Sets the phase of the nodes that belong to this maintenance. */
     CompletableFuture<Void> phase(Collection<String> names, NodeLabels.Phase phase) {
-        return write(names, node -> ours(node).map(mark -> mark.in(phase).put(node)));
+        return write(names, node -> ours(node).map(mark -> mark.withPhase(phase).put(node)));
     }
 
     /** Uncordons and unlabels the nodes that belong to this maintenance. */
     CompletableFuture<Void> release(Collection<String> names) {
-        return write(names, node -> ours(node).map(mark -> NodeLabels.off(node)));
+        return write(names, node -> ours(node).map(mark -> NodeLabels.remove(node)));
     }
 
     private Optional<NodeLabels> ours(Node node) {
-        return NodeLabels.on(node).filter(mark -> mark.id().equals(setting.id()));
+        return NodeLabels.read(node).filter(mark -> mark.id().equals(context.id()));
     }
 
     /**
@@ -83,23 +83,24 @@ final class NodeWriter {
             done.complete(null);
             return;
         }
-        if (!setting.lease().fresh()) {
+        if (!context.lease().fresh()) {
             // The Lease was not renewed in time. Wait for a renewal, or stop writing if another process has taken it
             // over.
-            if (!setting.lease().lost()) {
-                setting.scheduler().after(UNHELD, () -> setting.serial().execute(() -> next(left, change, done)));
+            if (!context.lease().lost()) {
+                context.scheduler()
+                        .after(LEASE_RETRY_INTERVAL, () -> context.serial().execute(() -> next(left, change, done)));
             }
             return;
         }
-        setting.cluster()
+        context.cluster()
                 .get(Kind.NODE, null, left.peek())
                 .thenCompose(node -> change.apply(node)
-                        .map(changed -> setting.cluster().update(Kind.NODE, node, changed, WriteOptions.FOR_REAL))
+                        .map(changed -> context.cluster().update(Kind.NODE, node, changed, WriteOptions.FOR_REAL))
                         .orElse(CompletableFuture.completedFuture(null)))
                 .whenCompleteAsync(
-                        (answer, failure) -> {
-                            if (answer != null) {
-                                written.accept(answer);
+                        (response, failure) -> {
+                            if (response != null) {
+                                onWritten.accept(response);
                             }
                             KubeException cause = failure == null ? null : cause(failure);
                             if (cause == null || cause.reason() == KubeException.Reason.NOT_FOUND) {
@@ -107,13 +108,13 @@ final class NodeWriter {
                                 left.remove();
                                 next(left, change, done);
                             } else if (cause.passing()) {
-                                setting.scheduler().after(backoff.next(cause.retryAfter()), () -> setting.serial()
+                                context.scheduler().after(backoff.next(cause.retryAfter()), () -> context.serial()
                                         .execute(() -> next(left, change, done)));
                             } else {
                                 done.completeExceptionally(cause);
                             }
                         },
-                        setting.serial());
+                        context.serial());
     }
 
     private KubeException cause(Throwable failure) {
@@ -121,6 +122,6 @@ final class NodeWriter {
         return cause instanceof KubeException kube
                 ? kube
                 : new KubeException(
-                        setting.cluster().name(), "mark a node", KubeException.Reason.INVALID, 0, cause.toString());
+                        context.cluster().name(), "mark a node", KubeException.Reason.INVALID, 0, cause.toString());
     }
 }

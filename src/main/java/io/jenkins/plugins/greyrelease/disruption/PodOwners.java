@@ -33,7 +33,7 @@ public final class PodOwners {
             String namespace = each.getMetadata().getNamespace();
             String key = namespace + "/" + each.getMetadata().getName();
             this.replicaSets.put(key, each);
-            behind(each).map(name -> stable(namespace, name)).ifPresent(app -> {
+            owningDeployment(each).map(name -> stable(namespace, name)).ifPresent(app -> {
                 appOfSet.put(key, app);
                 setsOf.computeIfAbsent(app, k -> new ArrayList<>()).add(each);
             });
@@ -47,7 +47,7 @@ public final class PodOwners {
     public String app(Pod pod) {
         String namespace = pod.getMetadata().getNamespace();
         Optional<OwnerReference> owner = DrainedPods.controller(pod);
-        if (owner.isEmpty() && JenkinsAgents.is(pod)) {
+        if (owner.isEmpty() && JenkinsAgents.isAgent(pod)) {
             return JenkinsAgents.app(pod);
         } else if (owner.isEmpty()) {
             return namespace + "/Pod/" + pod.getMetadata().getName();
@@ -63,7 +63,7 @@ public final class PodOwners {
      * Whether the pod definitely belongs to no Deployment, so that its eviction needs no reservation. Watch events may
      * arrive in any order, so a ReplicaSet or Deployment that is not cached yet proves nothing.
      */
-    boolean apart(Pod pod) {
+    boolean hasNoDeployment(Pod pod) {
         Optional<OwnerReference> owner = DrainedPods.controller(pod);
         if (owner.isEmpty() || !isSet(owner.get())) {
             return true;
@@ -89,7 +89,7 @@ public final class PodOwners {
     }
 
     /** Returns the name of the Deployment that owns or will adopt the ReplicaSet. */
-    private Optional<String> behind(ReplicaSet set) {
+    private Optional<String> owningDeployment(ReplicaSet set) {
         List<OwnerReference> owners = set.getMetadata().getOwnerReferences();
         if (owners.stream().anyMatch(each -> Boolean.TRUE.equals(each.getController()))) {
             return owners.stream()

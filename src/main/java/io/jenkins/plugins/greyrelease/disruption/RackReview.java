@@ -39,7 +39,7 @@ public record RackReview(
     /** Matches pods that run on every node, run to completion or have no controller. */
     private static final Pattern NOT_SPREAD = Pattern.compile("[^/]+/(DaemonSet|Job|Node|Pod)/.*");
 
-    private static final Pattern PLACE = Pattern.compile("(?i).*(rack|zone).*");
+    private static final Pattern RACK_LIKE_LABEL = Pattern.compile("(?i).*(rack|zone).*");
 
     public RackReview {
         racks = new TreeMap<>(racks);
@@ -85,7 +85,7 @@ public record RackReview(
             rack(node, label).ifPresentOrElse(rack -> racks.merge(rack, 1, Integer::sum), () -> {
                 unlabelled.add(node.getMetadata().getName());
                 labels(node).keySet().stream()
-                        .filter(key -> PLACE.matcher(key).matches())
+                        .filter(key -> RACK_LIKE_LABEL.matcher(key).matches())
                         .forEach(others::add);
             });
         }
@@ -101,7 +101,7 @@ public record RackReview(
                 .filter(pod -> !DrainedPods.node(pod).isEmpty() && PodState.active(pod))
                 .forEach(pod -> apps.computeIfAbsent(owners.app(pod), app -> new ArrayList<>())
                         .add(pod));
-        apps.keySet().removeIf(app -> NOT_SPREAD.matcher(app).matches() || JenkinsAgents.are(app));
+        apps.keySet().removeIf(app -> NOT_SPREAD.matcher(app).matches() || JenkinsAgents.isAgentGroup(app));
         List<String> single = apps.entrySet().stream()
                 .filter(each -> each.getValue().size() == 1)
                 .map(Map.Entry::getKey)
@@ -126,47 +126,48 @@ public record RackReview(
     }
 
     private static Optional<CrowdedApp> crowded(
-            String app, List<Pod> pods, Optional<Deployment> deployment, Place place) {
+            String app, List<Pod> pods, Optional<Deployment> deployment, Place context) {
         Map<String, Integer> counts = new TreeMap<>();
         int unknown = 0;
         for (Pod pod : pods) {
-            Optional<String> rack = Optional.ofNullable(place.nodes().get(DrainedPods.node(pod)))
-                    .flatMap(node -> rack(node, place.label()));
+            Optional<String> rack = Optional.ofNullable(context.nodes().get(DrainedPods.node(pod)))
+                    .flatMap(node -> rack(node, context.label()));
             if (rack.isPresent()) {
                 counts.merge(rack.get(), 1, Integer::sum);
             } else {
                 unknown++;
             }
         }
-        Optional<Map.Entry<String, Integer>> most = counts.entrySet().stream().max(Map.Entry.comparingByValue());
-        if (most.isEmpty() || most.get().getValue() * 100 <= place.share() * pods.size()) {
+        Optional<Map.Entry<String, Integer>> fullest =
+                counts.entrySet().stream().max(Map.Entry.comparingByValue());
+        if (fullest.isEmpty() || fullest.get().getValue() * 100 <= context.share() * pods.size()) {
             return Optional.empty();
         }
-        int there = most.get().getValue();
+        int podsOnRack = fullest.get().getValue();
         PodSpec spec = deployment
                 .map(each -> each.getSpec().getTemplate().getSpec())
                 .orElseGet(() -> pods.get(pods.size() - 1).getSpec());
         return Optional.of(new CrowdedApp(
                 app,
                 pods.size(),
-                most.get().getKey(),
-                there,
+                fullest.get().getKey(),
+                podsOnRack,
                 unknown,
-                missing(spec, pods.size(), there, place),
+                missing(spec, pods.size(), podsOnRack, context),
                 deployment.map(RackReview::state).orElse("")));
     }
 
-    private static Missing missing(PodSpec spec, int pods, int there, Place place) {
+    private static Missing missing(PodSpec spec, int pods, int podsOnRack, Place context) {
         NodeFit fit = NodeFit.of(spec);
         Set<String> racks = new TreeSet<>();
-        place.nodes().values().stream().filter(fit::allows).forEach(node -> rack(node, place.label())
+        context.nodes().values().stream().filter(fit::allows).forEach(node -> rack(node, context.label())
                 .ifPresent(racks::add));
-        int least = racks.isEmpty() ? pods : (pods + racks.size() - 1) / racks.size();
-        if (there <= least) {
+        int bestPossible = racks.isEmpty() ? pods : (pods + racks.size() - 1) / racks.size();
+        if (podsOnRack <= bestPossible) {
             return Missing.RACKS;
         }
         return Optional.ofNullable(spec.getTopologySpreadConstraints()).orElse(List.of()).stream()
-                        .anyMatch(each -> place.label().equals(each.getTopologyKey()))
+                        .anyMatch(each -> context.label().equals(each.getTopologyKey()))
                 ? Missing.PLACEMENT
                 : Missing.CONSTRAINT;
     }

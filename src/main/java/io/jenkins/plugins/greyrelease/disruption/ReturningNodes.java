@@ -32,23 +32,23 @@ final class ReturningNodes {
      * A rebooted node must stay healthy for this long, because its first status report repeats the stale state of its
      * pods.
      */
-    private static final Duration STEADY = Duration.ofSeconds(10);
+    private static final Duration STABLE_AFTER_REBOOT = Duration.ofSeconds(10);
     /** The longest time that a node can be shutting down or down before the cluster notices. */
-    static final Duration UNNOTICED = Duration.ofSeconds(90);
+    static final Duration DETECTION_DELAY = Duration.ofSeconds(90);
 
     private final MaintenanceSpec spec;
-    private final DrainContext setting;
+    private final DrainContext context;
     private final Map<String, Before> before = new TreeMap<>();
     /** The last observed boot ids. */
     private final Map<String, String> boots = new TreeMap<>();
 
     private final Map<String, Duration> readySince = new TreeMap<>();
-    private final Map<String, Duration> wellSince = new TreeMap<>();
+    private final Map<String, Duration> healthySince = new TreeMap<>();
     /** The time at which each node will have been healthy for long enough. One reconcile is scheduled for each. */
-    private final Map<String, Duration> sureAt = new TreeMap<>();
+    private final Map<String, Duration> confirmedAt = new TreeMap<>();
 
-    private final Map<String, String> away = new TreeMap<>();
-    private Duration begun;
+    private final Map<String, String> waitReasons = new TreeMap<>();
+    private Duration startTime;
 
     /**
      * The state of a node before the block.
@@ -57,29 +57,31 @@ final class ReturningNodes {
      * @param daemons the UIDs of the DaemonSets that had pods on the node
      * @param ill the DaemonSets among those whose pods were not ready
      */
-    private record Before(String uid, String boot, Set<String> daemons, Set<String> ill) {}
+    private record Before(String uid, String boot, Set<String> daemons, Set<String> unreadyDaemons) {}
 
-    private ReturningNodes(MaintenanceSpec spec, DrainContext setting) {
+    private ReturningNodes(MaintenanceSpec spec, DrainContext context) {
         this.spec = spec;
-        this.setting = setting;
+        this.context = context;
     }
 
     /** Records the state of the nodes before the block starts. */
     static ReturningNodes beforeWork(
-            Collection<String> nodes, DrainSnapshot objects, MaintenanceSpec spec, DrainContext setting) {
-        ReturningNodes back = new ReturningNodes(spec, setting);
+            Collection<String> nodes, DrainSnapshot snapshot, MaintenanceSpec spec, DrainContext context) {
+        ReturningNodes back = new ReturningNodes(spec, context);
         for (String name : nodes) {
-            Node node = objects.nodes().get(name);
+            Node node = snapshot.nodes().get(name);
             if (node != null) {
                 Set<String> daemons = new TreeSet<>();
-                Set<String> ill = new TreeSet<>();
-                for (Pod pod : daemons(objects, name)) {
+                Set<String> unreadyDaemons = new TreeSet<>();
+                for (Pod pod : daemons(snapshot, name)) {
                     daemons.add(owner(pod));
                     if (!DrainedPods.ready(pod)) {
-                        ill.add(owner(pod));
+                        unreadyDaemons.add(owner(pod));
                     }
                 }
-                back.before.put(name, new Before(node.getMetadata().getUid(), NodeHealth.boot(node), daemons, ill));
+                back.before.put(
+                        name,
+                        new Before(node.getMetadata().getUid(), NodeHealth.bootId(node), daemons, unreadyDaemons));
             }
         }
         return back;
@@ -87,29 +89,30 @@ final class ReturningNodes {
 
     /** Resumes after another process saw the block end. Only the state stored on the nodes is available. */
     static ReturningNodes afterWork(
-            Collection<String> nodes, DrainSnapshot objects, MaintenanceSpec spec, DrainContext setting) {
-        ReturningNodes back = new ReturningNodes(spec, setting);
+            Collection<String> nodes, DrainSnapshot snapshot, MaintenanceSpec spec, DrainContext context) {
+        ReturningNodes back = new ReturningNodes(spec, context);
         for (String name : nodes) {
-            Node node = objects.nodes().get(name);
+            Node node = snapshot.nodes().get(name);
             if (node != null) {
                 back.before.put(
-                        name, new Before(node.getMetadata().getUid(), NodeLabels.boot(node), Set.of(), Set.of()));
+                        name,
+                        new Before(node.getMetadata().getUid(), NodeLabels.recordedBootId(node), Set.of(), Set.of()));
             }
         }
         return back;
     }
 
     /** Starts the wait after the block has finished. */
-    void begin() {
-        begun = setting.elapsed();
-        away.clear();
-        before.keySet().forEach(name -> away.put(name, "was not looked at yet"));
-        setting.lookAfter(spec.readyTimeout());
+    void start() {
+        startTime = context.elapsed();
+        waitReasons.clear();
+        before.keySet().forEach(name -> waitReasons.put(name, "was not looked at yet"));
+        context.reconcileAfter(spec.readyTimeout());
     }
 
     /** Returns the nodes that had not returned at the last check. */
     Set<String> left() {
-        return away.keySet();
+        return waitReasons.keySet();
     }
 
     /**
@@ -117,89 +120,89 @@ final class ReturningNodes {
      *
      * @return the nodes that can be uncordoned now
      */
-    List<String> look(DrainSnapshot objects) {
+    List<String> poll(DrainSnapshot snapshot) {
         List<String> back = new ArrayList<>();
-        for (String name : List.copyOf(away.keySet())) {
-            Optional<String> why = why(objects, name);
-            if (why.isEmpty()) {
-                away.remove(name);
+        for (String name : List.copyOf(waitReasons.keySet())) {
+            Optional<String> reason = waitReason(snapshot, name);
+            if (reason.isEmpty()) {
+                waitReasons.remove(name);
                 back.add(name);
             } else {
-                away.put(name, why.get());
+                waitReasons.put(name, reason.get());
             }
         }
         return back;
     }
 
-    private Optional<String> why(DrainSnapshot objects, String name) {
-        Node node = objects.nodes().get(name);
-        Before was = before.get(name);
-        boolean another = node == null || !node.getMetadata().getUid().equals(was.uid());
-        if (another || !NodeLabels.cordoned(node)) {
+    private Optional<String> waitReason(DrainSnapshot snapshot, String name) {
+        Node node = snapshot.nodes().get(name);
+        Before previous = before.get(name);
+        boolean replaced = node == null || !node.getMetadata().getUid().equals(previous.uid());
+        if (replaced || !NodeLabels.cordoned(node)) {
             // The node was deleted, or a user has uncordoned it.
             return Optional.empty();
         }
-        String boot = NodeHealth.boot(node);
+        String boot = NodeHealth.bootId(node);
         if (!boot.equals(boots.put(name, boot))) {
             readySince.remove(name);
-            wellSince.remove(name);
+            healthySince.remove(name);
         }
-        Optional<String> trouble = trouble(objects, node, was);
-        if (trouble.isPresent()) {
-            wellSince.remove(name);
-            return trouble;
+        Optional<String> problem = healthProblem(snapshot, node, previous);
+        if (problem.isPresent()) {
+            healthySince.remove(name);
+            return problem;
         }
-        return notSure(node, was, since(wellSince, name));
+        return observationReason(node, previous, since(healthySince, name));
     }
 
     private Duration since(Map<String, Duration> moments, String name) {
-        return setting.elapsed().minus(moments.computeIfAbsent(name, key -> setting.elapsed()));
+        return context.elapsed().minus(moments.computeIfAbsent(name, key -> context.elapsed()));
     }
 
-    private Optional<String> trouble(DrainSnapshot objects, Node node, Before was) {
+    private Optional<String> healthProblem(DrainSnapshot snapshot, Node node, Before previous) {
         String name = node.getMetadata().getName();
-        Optional<String> notReady = NodeHealth.trouble(node);
+        Optional<String> notReady = NodeHealth.notReadyReason(node);
         if (notReady.isPresent()) {
             readySince.remove(name);
             return Optional.of("is not Ready (" + notReady.get() + ")");
         }
         Duration ready = since(readySince, name);
-        Set<String> missing = new TreeSet<>(was.daemons());
-        for (Pod pod : daemons(objects, name)) {
+        Set<String> missing = new TreeSet<>(previous.daemons());
+        for (Pod pod : daemons(snapshot, name)) {
             missing.remove(owner(pod));
-            if (!DrainedPods.ready(pod) && !was.ill().contains(owner(pod))) {
+            if (!DrainedPods.ready(pod) && !previous.unreadyDaemons().contains(owner(pod))) {
                 return Optional.of("is Ready, but pod " + DrainedPods.name(pod) + " of its DaemonSet is not");
             }
         }
         // DaemonSet pods are created within seconds. If a pod does not appear, its DaemonSet no longer targets this
         // node.
-        return missing.isEmpty() || ready.compareTo(UNNOTICED) >= 0
+        return missing.isEmpty() || ready.compareTo(DETECTION_DELAY) >= 0
                 ? Optional.empty()
                 : Optional.of("is Ready, but has not all pods of its DaemonSets yet");
     }
 
-    /** @param well how long the node has been healthy */
-    private Optional<String> notSure(Node node, Before was, Duration well) {
-        String boot = NodeHealth.boot(node);
-        boolean rebooted = !was.boot().isEmpty() && !boot.equals(was.boot());
+    /** @param healthyFor how long the node has been healthy */
+    private Optional<String> observationReason(Node node, Before previous, Duration healthyFor) {
+        String boot = NodeHealth.bootId(node);
+        boolean rebooted = !previous.boot().isEmpty() && !boot.equals(previous.boot());
         boolean expected = spec.reboots().orElse(false);
-        if (expected && !boot.isEmpty() && boot.equals(NodeLabels.boot(node))) {
+        if (expected && !boot.isEmpty() && boot.equals(NodeLabels.recordedBootId(node))) {
             return Optional.of("is Ready, but has not been rebooted: its boot id is the one from before");
         }
         boolean stays = !spec.reboots().orElse(true);
-        Duration needed = stays ? Duration.ZERO : rebooted ? STEADY : UNNOTICED;
-        if (well.compareTo(needed) >= 0) {
+        Duration needed = stays ? Duration.ZERO : rebooted ? STABLE_AFTER_REBOOT : DETECTION_DELAY;
+        if (healthyFor.compareTo(needed) >= 0) {
             return Optional.empty();
         }
-        Duration sure = wellSince.get(node.getMetadata().getName()).plus(needed);
-        if (!sure.equals(sureAt.put(node.getMetadata().getName(), sure))) {
-            setting.lookAfter(needed.minus(well));
+        Duration sure = healthySince.get(node.getMetadata().getName()).plus(needed);
+        if (!sure.equals(confirmedAt.put(node.getMetadata().getName(), sure))) {
+            context.reconcileAfter(needed.minus(healthyFor));
         }
         return Optional.of("is watched for " + Durations.shown(needed));
     }
 
-    private static List<Pod> daemons(DrainSnapshot objects, String node) {
-        return objects.pods().stream()
+    private static List<Pod> daemons(DrainSnapshot snapshot, String node) {
+        return snapshot.pods().stream()
                 .filter(each -> DrainedPods.node(each).equals(node) && DrainedPods.ofDaemonSet(each))
                 .filter(PodState::active)
                 .toList();
@@ -209,13 +212,13 @@ final class ReturningNodes {
         return DrainedPods.controller(pod).map(OwnerReference::getUid).orElse("");
     }
 
-    boolean late() {
-        return setting.elapsed().minus(begun).compareTo(spec.readyTimeout()) >= 0;
+    boolean isTimedOut() {
+        return context.elapsed().minus(startTime).compareTo(spec.readyTimeout()) >= 0;
     }
 
-    String lateness() {
+    String timeoutMessage() {
         List<String> lines = new ArrayList<>();
-        away.forEach((name, why) -> lines.add("node " + name + " " + why));
+        waitReasons.forEach((name, reason) -> lines.add("node " + name + " " + reason));
         return "the block has ended, but not all its nodes were back within " + Durations.shown(spec.readyTimeout())
                 + ":\n" + String.join("\n", lines)
                 + "\nThey stay cordoned, and no other node is drained. See to them and run it again: it goes on without"

@@ -20,46 +20,46 @@ import java.util.function.Consumer;
  */
 final class RoundSequence {
     /** The time allowed for changes to reach all caches. */
-    private static final Duration SETTLE = Duration.ofMillis(300);
+    private static final Duration SETTLE_DELAY = Duration.ofMillis(300);
 
     private final MaintenanceSpec spec;
-    private final DrainContext setting;
+    private final DrainContext context;
     private final DrainInformers informers;
     private final MaintenanceHooks hooks;
     private final NodeWriter writer;
-    private final ReadyNodesWait room;
-    private final MaintenanceProgress tally = new MaintenanceProgress();
+    private final ReadyNodesWait readyNodesWait;
+    private final MaintenanceProgress progress = new MaintenanceProgress();
     private final BiConsumer<Outcome, String> end;
     private final DoneElsewhere elsewhere;
-    private volatile String doing = "reads the cluster";
+    private volatile String activity = "reads the cluster";
     private DrainRound round;
     private CompletableFuture<Verdict> block;
-    private ReturningNodes back;
-    private boolean began;
+    private ReturningNodes returningNodes;
+    private boolean started;
     private boolean busy;
     private String stoppedBy;
 
     /** @param end called once, when the maintenance ends */
     RoundSequence(
             MaintenanceSpec spec,
-            DrainContext setting,
+            DrainContext context,
             DrainInformers informers,
             MaintenanceHooks hooks,
             DoneElsewhere elsewhere,
             BiConsumer<Outcome, String> end) {
         this.spec = spec;
-        this.setting = setting;
+        this.context = context;
         this.informers = informers;
         this.hooks = hooks;
         this.elsewhere = elsewhere;
         this.end = end;
-        this.room = new ReadyNodesWait(spec, setting);
-        this.writer = new NodeWriter(setting, informers::written);
+        this.readyNodesWait = new ReadyNodesWait(spec, context);
+        this.writer = new NodeWriter(context, informers::written);
     }
 
     /** Whether the initial checks have passed. */
-    boolean began() {
-        return began;
+    boolean hasStarted() {
+        return started;
     }
 
     /** Whether a write is in progress. No decision is made until it completes. */
@@ -68,8 +68,8 @@ final class RoundSequence {
     }
 
     /** Describes the current activity. May be called from any thread. */
-    String doing() {
-        return doing;
+    String activity() {
+        return activity;
     }
 
     /** The caller must reconcile afterwards. */
@@ -90,105 +90,107 @@ final class RoundSequence {
     }
 
     MaintenanceResult result(Outcome outcome, String reason) {
-        return tally.result(outcome, reason, round);
+        return progress.result(outcome, reason, round);
     }
 
     /** Decides the next action. Must not be called while {@link #busy} is true. */
-    void look() {
-        DrainSnapshot objects = informers.objects();
-        if (!began) {
-            begin(objects);
+    void reconcile() {
+        DrainSnapshot snapshot = informers.snapshot();
+        if (!started) {
+            start(snapshot);
         } else if (stoppedBy != null && round == null) {
             abort();
         } else if (round != null && block == null) {
-            drain(objects);
-        } else if (back != null) {
-            returning(objects);
-        } else if (room.on() && room.changed(objects)) {
-            again();
-        } else if (room.on() && room.late()) {
-            end.accept(Outcome.OPEN, room.lateness());
+            drain(snapshot);
+        } else if (returningNodes != null) {
+            returning(snapshot);
+        } else if (readyNodesWait.isWaiting() && readyNodesWait.changed(snapshot)) {
+            planNextRound();
+        } else if (readyNodesWait.isWaiting() && readyNodesWait.isTimedOut()) {
+            end.accept(Outcome.OPEN, readyNodesWait.timeoutMessage());
         }
     }
 
-    private void begin(DrainSnapshot objects) {
+    private void start(DrainSnapshot snapshot) {
         MaintenanceStart opening = MaintenanceStart.of(
-                objects, spec, elsewhere.close(), setting.scheduler().now());
+                snapshot, spec, elsewhere.close(), context.scheduler().now());
         NodeChoice choice = opening.choice();
-        tally.left(choice, opening.plan());
+        progress.updatePlan(choice, opening.plan());
         if (!opening.problems().isEmpty()) {
             end.accept(Outcome.REFUSED, String.join("\n", opening.problems()));
             return;
         }
-        began = true;
+        started = true;
         opening.notes().forEach(hooks::log);
         if (spec.dryRun()) {
-            opening.rounds(objects).forEach(hooks::log);
+            opening.rounds(snapshot).forEach(hooks::log);
             end.accept(Outcome.DONE, "");
         } else if (stoppedBy != null) {
             abort();
         } else if (choice.ended() || choice.round().isEmpty()) {
             next(choice, opening.plan());
-        } else if (choice.returning(objects)) {
-            back = ReturningNodes.afterWork(choice.round(), objects, spec, setting);
-            waitForThem(choice.round());
+        } else if (choice.returning(snapshot)) {
+            returningNodes = ReturningNodes.afterWork(choice.round(), snapshot, spec, context);
+            awaitReturn(choice.round());
         } else {
-            cordoned(choice.round(), objects);
+            cordoned(choice.round(), snapshot);
         }
     }
 
     private void next(NodeChoice choice, RoundPlan plan) {
         if (choice.ended() || choice.todo().isEmpty()) {
-            tidy(choice.marked(tally.through()));
+            cleanUp(choice.marked(progress.finishedNodes()));
             return;
         }
-        NextRound next = NextRound.of(informers.objects(), plan.rounds().get(0), choice.todo(), spec.maxParallel());
+        NextRound next = NextRound.of(informers.snapshot(), plan.rounds().get(0), choice.todo(), spec.maxParallel());
         if (next.nodes().isEmpty()) {
-            doing = "waits until fewer nodes are down";
-            room.waitFor(next.down());
+            activity = "waits until fewer nodes are down";
+            readyNodesWait.waitFor(next.down());
             return;
         }
-        room.over();
-        doing = "cordons " + next.nodes();
-        tally.begin();
-        hooks.log("round " + tally.number() + " of " + tally.rounds() + ": cordons " + String.join(", ", next.nodes()));
-        after(writer.take(next.nodes(), tally.number()), taken -> {
+        readyNodesWait.end();
+        activity = "cordons " + next.nodes();
+        progress.startRound();
+        hooks.log("round " + progress.number() + " of " + progress.rounds() + ": cordons "
+                + String.join(", ", next.nodes()));
+        after(writer.take(next.nodes(), progress.number()), taken -> {
             if (taken.isEmpty()) {
                 // Another client has cordoned all of these nodes since they were read.
-                again();
+                planNextRound();
             } else {
-                cordoned(taken, informers.objects());
+                cordoned(taken, informers.snapshot());
             }
         });
     }
 
-    private void cordoned(List<String> nodes, DrainSnapshot objects) {
-        round = new DrainRound(nodes, spec.pods(), setting);
-        doing = "drains " + String.join(", ", nodes);
-        round.takeUpClaims(objects);
-        setting.lookAfter(Duration.ZERO);
-        setting.lookAfter(spec.drainTimeout());
+    private void cordoned(List<String> nodes, DrainSnapshot snapshot) {
+        round = new DrainRound(nodes, spec.pods(), context);
+        activity = "drains " + String.join(", ", nodes);
+        round.adoptReservations(snapshot);
+        context.reconcileAfter(Duration.ZERO);
+        context.reconcileAfter(spec.drainTimeout());
     }
 
-    private void drain(DrainSnapshot objects) {
-        Optional<String> interfered = round.interfered(objects);
-        boolean late = round.lasts().compareTo(spec.drainTimeout()) >= 0;
-        if (stoppedBy != null || interfered.isPresent() || late) {
+    private void drain(DrainSnapshot snapshot) {
+        Optional<String> interference = round.interference(snapshot);
+        boolean timedOut = round.elapsed().compareTo(spec.drainTimeout()) >= 0;
+        if (stoppedBy != null || interference.isPresent() || timedOut) {
             round.stop();
         }
-        round.look(objects);
-        if (!round.quiet() && (stoppedBy != null || interfered.isPresent() || late)) {
+        round.reconcile(snapshot);
+        if (!round.isIdle() && (stoppedBy != null || interference.isPresent() || timedOut)) {
             return;
         }
         if (stoppedBy != null) {
             abort();
-        } else if (interfered.isPresent()) {
+        } else if (interference.isPresent()) {
             end.accept(
-                    Outcome.OPEN, interfered.get() + "; nothing more is touched. Run it again to begin again with it");
-        } else if (round.done(objects)) {
+                    Outcome.OPEN,
+                    interference.get() + "; nothing more is touched. Run it again to begin again with it");
+        } else if (round.done(snapshot)) {
             work();
-        } else if (late) {
-            end.accept(Outcome.OPEN, round.late(objects, spec.drainTimeout()));
+        } else if (timedOut) {
+            end.accept(Outcome.OPEN, round.timeoutMessage(snapshot, spec.drainTimeout()));
         }
     }
 
@@ -199,67 +201,67 @@ final class RoundSequence {
                 abort();
                 return;
             }
-            doing = "works on " + String.join(", ", nodes);
-            ReturningNodes asTheyWere = ReturningNodes.beforeWork(nodes, informers.objects(), spec, setting);
-            block = hooks.work(nodes, tally.number(), tally.rounds());
+            activity = "works on " + String.join(", ", nodes);
+            ReturningNodes beforeWork = ReturningNodes.beforeWork(nodes, informers.snapshot(), spec, context);
+            block = hooks.work(nodes, progress.number(), progress.rounds());
             block.whenComplete(
-                    (verdict, failure) -> setting.serial().execute(() -> worked(nodes, asTheyWere, verdict, failure)));
+                    (verdict, failure) -> context.serial().execute(() -> worked(nodes, beforeWork, verdict, failure)));
         });
     }
 
-    private void worked(List<String> nodes, ReturningNodes asTheyWere, Verdict verdict, Throwable failure) {
+    private void worked(List<String> nodes, ReturningNodes beforeWork, Verdict verdict, Throwable failure) {
         if (block == null) {
             return;
         }
         block = null;
         if (stoppedBy == null && verdict != null && verdict.good()) {
-            tally.worked(round);
+            progress.worked(round);
             round = null;
-            back = asTheyWere;
-            after(writer.phase(nodes, NodeLabels.Phase.RETURNING), done -> waitForThem(nodes));
+            returningNodes = beforeWork;
+            after(writer.phase(nodes, NodeLabels.Phase.RETURNING), done -> awaitReturn(nodes));
         } else if (stoppedBy != null || verdict instanceof Verdict.Aborted) {
             stoppedBy = stoppedBy != null ? stoppedBy : ((Verdict.Aborted) verdict).reason();
             abort();
         } else {
-            end.accept(Outcome.FAILED, round.failed(verdict, failure));
+            end.accept(Outcome.FAILED, round.failureMessage(verdict, failure));
         }
     }
 
-    private void waitForThem(List<String> nodes) {
-        doing = "waits until " + String.join(", ", nodes) + (nodes.size() == 1 ? " is" : " are") + " back";
-        hooks.log("round " + tally.number() + ": the block is through; " + doing);
-        back.begin();
-        setting.lookAfter(Duration.ZERO);
+    private void awaitReturn(List<String> nodes) {
+        activity = "waits until " + String.join(", ", nodes) + (nodes.size() == 1 ? " is" : " are") + " back";
+        hooks.log("round " + progress.number() + ": the block is through; " + activity);
+        returningNodes.start();
+        context.reconcileAfter(Duration.ZERO);
     }
 
-    private void returning(DrainSnapshot objects) {
-        List<String> here = back.look(objects);
-        if (!here.isEmpty()) {
-            after(writer.phase(here, NodeLabels.Phase.DONE), done -> setting.lookAfter(Duration.ZERO));
-        } else if (back.left().isEmpty()) {
-            back = null;
-            hooks.log("round " + tally.number() + " is through");
-            again();
-        } else if (back.late()) {
-            end.accept(Outcome.OPEN, back.lateness());
+    private void returning(DrainSnapshot snapshot) {
+        List<String> returned = returningNodes.poll(snapshot);
+        if (!returned.isEmpty()) {
+            after(writer.phase(returned, NodeLabels.Phase.DONE), done -> context.reconcileAfter(Duration.ZERO));
+        } else if (returningNodes.left().isEmpty()) {
+            returningNodes = null;
+            hooks.log("round " + progress.number() + " is through");
+            planNextRound();
+        } else if (returningNodes.isTimedOut()) {
+            end.accept(Outcome.OPEN, returningNodes.timeoutMessage());
         }
     }
 
     /** Plans the next round from a new snapshot, because the previous round has moved pods. */
-    private void again() {
+    private void planNextRound() {
         busy = true;
-        setting.scheduler().after(SETTLE, () -> setting.serial().execute(() -> {
+        context.scheduler().after(SETTLE_DELAY, () -> context.serial().execute(() -> {
             busy = false;
             if (stoppedBy != null) {
                 abort();
                 return;
             }
-            DrainSnapshot objects = informers.objects();
-            NodeChoice choice = NodeChoice.of(objects, spec, new Problems())
-                    .without(tally.through())
+            DrainSnapshot snapshot = informers.snapshot();
+            NodeChoice choice = NodeChoice.of(snapshot, spec, new Problems())
+                    .without(progress.finishedNodes())
                     .without(elsewhere.close());
-            RoundPlan plan = RoundPlanner.plan(DrainTasks.of(objects, choice.todo(), spec.maxParallel()));
-            tally.left(choice, plan);
+            RoundPlan plan = RoundPlanner.plan(DrainTasks.of(snapshot, choice.todo(), spec.maxParallel()));
+            progress.updatePlan(choice, plan);
             next(choice, plan);
         }));
     }
@@ -268,7 +270,7 @@ final class RoundSequence {
      * Removes the labels after all nodes are finished. The node marked ENDED is cleaned last, so that a crash here does
      * not make the next process start over.
      */
-    private void tidy(List<String> done) {
+    private void cleanUp(List<String> done) {
         if (done.isEmpty()) {
             end.accept(Outcome.DONE, "");
             return;
@@ -280,20 +282,20 @@ final class RoundSequence {
     }
 
     private void abort() {
-        StoppedDrain leaving = StoppedDrain.of(informers.objects(), spec, round == null ? List.of() : round.nodes());
-        doing = "uncordons " + leaving.open();
+        StoppedDrain stopped = StoppedDrain.of(informers.snapshot(), spec, round == null ? List.of() : round.nodes());
+        activity = "uncordons " + stopped.uncordoned();
         after(
-                writer.release(leaving.open()),
+                writer.release(stopped.uncordoned()),
                 // The block's effect on these nodes is unknown, so a rerun works on them again.
                 done -> after(
-                        writer.phase(leaving.closed(), NodeLabels.Phase.DRAINING),
-                        noted -> end.accept(Outcome.ABORTED, "stopped by " + stoppedBy + "; " + leaving.words())));
+                        writer.phase(stopped.stillCordoned(), NodeLabels.Phase.DRAINING),
+                        noted -> end.accept(Outcome.ABORTED, "stopped by " + stoppedBy + "; " + stopped.describe())));
     }
 
     /** Continues after the write completes. Nothing else starts in the meantime. */
     private <T> void after(CompletableFuture<T> writing, Consumer<T> then) {
         busy = true;
-        writing.whenComplete((written, failure) -> setting.serial().execute(() -> {
+        writing.whenComplete((written, failure) -> context.serial().execute(() -> {
             busy = false;
             if (failure == null) {
                 then.accept(written);

@@ -13,25 +13,25 @@ import java.util.TreeSet;
  * @param open the nodes to unlabel and uncordon
  * @param closed the nodes that stay cordoned
  */
-record StoppedDrain(List<String> open, List<String> closed) {
+record StoppedDrain(List<String> uncordoned, List<String> stillCordoned) {
 
     /** @param round the nodes of the round in progress */
-    static StoppedDrain of(DrainSnapshot objects, MaintenanceSpec spec, Collection<String> round) {
-        NodeChoice choice = NodeChoice.of(objects, spec, new Problems());
-        TreeSet<String> down = NodeHealth.down(objects);
+    static StoppedDrain of(DrainSnapshot snapshot, MaintenanceSpec spec, Collection<String> round) {
+        NodeChoice choice = NodeChoice.of(snapshot, spec, new Problems());
+        TreeSet<String> down = NodeHealth.down(snapshot);
         down.retainAll(choice.round());
-        List<String> open = new ArrayList<>(choice.marked(List.copyOf(round)));
-        open.removeAll(down);
-        return new StoppedDrain(open, List.copyOf(down));
+        List<String> uncordoned = new ArrayList<>(choice.marked(List.copyOf(round)));
+        uncordoned.removeAll(down);
+        return new StoppedDrain(uncordoned, List.copyOf(down));
     }
 
     /** Describes the state of the nodes and the next steps. */
-    String words() {
-        String back = open.isEmpty() ? "no node had to be uncordoned" : open + " take pods again";
-        return closed.isEmpty()
+    String describe() {
+        String back = uncordoned.isEmpty() ? "no node had to be uncordoned" : uncordoned + " take pods again";
+        return stillCordoned.isEmpty()
                 ? back
-                : back + "; " + closed
+                : back + "; " + stillCordoned
                         + " are not Ready and stay cordoned: run it again to work on them again, or, when"
-                        + " they are Ready, kubectl uncordon " + String.join(" ", closed);
+                        + " they are Ready, kubectl uncordon " + String.join(" ", stillCordoned);
     }
 }

@@ -90,7 +90,7 @@ final class AppLocks {
     String obstacle() {
         return keepers.entrySet().stream()
                 .filter(keeper -> keeper.getValue().isWaiting())
-                .map(keeper -> keeper.getValue().other() + " holds its lock in " + keeper.getKey())
+                .map(keeper -> keeper.getValue().otherHolder() + " holds its lock in " + keeper.getKey())
                 .findFirst()
                 .orElse(lastFailure);
     }
@@ -108,16 +108,16 @@ final class AppLocks {
     private boolean isHeld() {
         return clusters.keySet().stream()
                 .allMatch(cluster -> isUnlockable(cluster)
-                        || keepers.containsKey(cluster) && keepers.get(cluster).fresh());
+                        || keepers.containsKey(cluster) && keepers.get(cluster).isRecentlyRenewed());
     }
 
     private boolean isUnlockable(String cluster) {
-        return heldByIdleRelease.contains(cluster) || context.unlockable().contains(place(cluster));
+        return heldByIdleRelease.contains(cluster) || context.unlockable().contains(location(cluster));
     }
 
     private void skipIdleRelease(String cluster) {
         LeaseKeeper keeper = keepers.get(cluster);
-        if (!keeper.isWaiting() || keeper.other().startsWith(LeaseKeeper.FAILOVER_HOLDER)) {
+        if (!keeper.isWaiting() || keeper.otherHolder().startsWith(LeaseKeeper.FAILOVER_HOLDER)) {
             heldByReleaseSince.remove(cluster);
             return;
         }
@@ -127,24 +127,26 @@ final class AppLocks {
             keepers.remove(cluster);
             heldByIdleRelease.add(cluster);
             context.log()
-                    .accept(app.words() + ": continues without the Lease in " + cluster + ", because its holder "
-                            + keeper.other() + " has no release in progress there");
+                    .accept(app.describe() + ": continues without the Lease in " + cluster + ", because its holder "
+                            + keeper.otherHolder() + " has no release in progress there");
         }
     }
 
-    private String place(String cluster) {
+    private String location(String cluster) {
         return "namespace " + app.namespace() + " of " + cluster;
     }
 
     private void yieldHeld() {
         Duration now = context.scheduler().elapsed();
-        if (keepers.values().stream().noneMatch(LeaseKeeper::fresh)) {
+        if (keepers.values().stream().noneMatch(LeaseKeeper::isRecentlyRenewed)) {
             partialSince = null;
         } else if (partialSince == null) {
             partialSince = now;
         } else if (now.minus(partialSince).compareTo(PARTIAL_HOLD) >= 0) {
-            keepers.values().stream().filter(LeaseKeeper::fresh).forEach(keeper -> deletions.add(keeper.giveUp()));
-            keepers.values().removeIf(LeaseKeeper::fresh);
+            keepers.values().stream()
+                    .filter(LeaseKeeper::isRecentlyRenewed)
+                    .forEach(keeper -> deletions.add(keeper.giveUp()));
+            keepers.values().removeIf(LeaseKeeper::isRecentlyRenewed);
             partialSince = null;
         }
     }
@@ -156,7 +158,7 @@ final class AppLocks {
                 + context.ids().next(5);
         LeaseKeeper keeper = new LeaseKeeper(
                         new LeaseKeeper.Place(
-                                clusters.get(cluster), app.namespace(), ReleaseLabels.own(app.app()), holder),
+                                clusters.get(cluster), app.namespace(), ReleaseLabels.objectName(app.app()), holder),
                         context.scheduler(),
                         context.ids(),
                         context.serial())
@@ -172,9 +174,9 @@ final class AppLocks {
         }
         deletions.add(keeper.giveUp());
         keepers.remove(cluster, keeper);
-        if (context.unlockable().add(place(cluster))) {
+        if (context.unlockable().add(location(cluster))) {
             context.log()
-                    .accept("warning: apps in " + place(cluster) + " move without a lock, so a release can start"
+                    .accept("warning: apps in " + location(cluster) + " move without a lock, so a release can start"
                             + " during a move and delay it. Apply examples/rbac/" + Role.FAILOVER_CHECKS.file() + ". "
                             + cause.getMessage());
         }

@@ -48,7 +48,7 @@ public final class Failover {
     private final CompletableFuture<FailoverResult> result = new CompletableFuture<>();
     private final List<MoveRun> runs = new ArrayList<>();
     private final Map<Move, MoveProgress> progress = new LinkedHashMap<>();
-    private CompletableFuture<String> question;
+    private CompletableFuture<String> confirmation;
     private RequestSwitch requests;
     private volatile String status = "reads the clusters";
     private String stoppedBy;
@@ -79,7 +79,7 @@ public final class Failover {
                         FailoverVerdict.beforePlan(survey, terms.partly())
                                 .ifPresentOrElse(this::end, () -> plan(survey));
                     } else {
-                        end(Outcome.REFUSED, Causes.words(failure), FailoverPlan.NOTHING);
+                        end(Outcome.REFUSED, Causes.describe(failure), FailoverPlan.NOTHING);
                     }
                 }));
         return result;
@@ -89,8 +89,8 @@ public final class Failover {
     public void stop(String by) {
         serial.execute(() -> {
             stoppedBy = by;
-            if (question != null) {
-                question.cancel(false);
+            if (confirmation != null) {
+                confirmation.cancel(false);
             }
             stopMoves();
         });
@@ -123,9 +123,9 @@ public final class Failover {
         } else if (terms.dryRun()) {
             end(Outcome.DONE, "", plan);
         } else if (plan.moves().stream().anyMatch(move -> move.transfer().scope() == Scope.GIVER_OFF)) {
-            ask(survey, plan);
+            confirmSourcesOff(survey, plan);
         } else {
-            carryOut(survey, plan);
+            execute(survey, plan);
         }
     }
 
@@ -139,7 +139,7 @@ public final class Failover {
                     if (failure != null) {
                         end(
                                 Outcome.FAILED,
-                                "not all numbers of pods are noted, run it again: " + Causes.words(failure),
+                                "not all numbers of pods are noted, run it again: " + Causes.describe(failure),
                                 FailoverPlan.NOTHING);
                         return;
                     }
@@ -163,7 +163,7 @@ public final class Failover {
         return stoppedBy != null;
     }
 
-    private void ask(SiteSurvey survey, FailoverPlan plan) {
+    private void confirmSourcesOff(SiteSurvey survey, FailoverPlan plan) {
         if (endsBecauseStopped(plan)) {
             return;
         }
@@ -171,25 +171,25 @@ public final class Failover {
         String names = String.join(", ", unreachable);
         String targets = survey.receivers().stream().map(SiteSnapshot::cluster).collect(Collectors.joining(", "));
         status = "waits for a person who knows whether " + names + " is off";
-        question = hooks.areOff(
+        confirmation = hooks.areOff(
                 unreachable,
                 names + (unreachable.size() == 1 ? " does" : " do") + " not answer. Pods there may still run, and write"
                         + " to the same data as those that would start in " + targets + ". " + PlanText.summary(plan)
                         + ". Is it certain that " + names + (unreachable.size() == 1 ? " is off?" : " are off?"));
-        question.whenComplete((objection, failure) -> serial.execute(() -> {
+        confirmation.whenComplete((objection, failure) -> serial.execute(() -> {
             if (failure == null && objection.isEmpty()) {
-                carryOut(survey, plan);
+                execute(survey, plan);
             } else if (!endsBecauseStopped(plan)) {
                 end(
                         Outcome.REFUSED,
                         "nobody has said that " + names + " is off, so nothing was changed: "
-                                + (failure == null ? objection : Causes.words(failure)),
+                                + (failure == null ? objection : Causes.describe(failure)),
                         plan);
             }
         }));
     }
 
-    private void carryOut(SiteSurvey survey, FailoverPlan plan) {
+    private void execute(SiteSurvey survey, FailoverPlan plan) {
         if (endsBecauseStopped(plan)) {
             return;
         }
@@ -249,7 +249,7 @@ public final class Failover {
                 };
         end.moves().forEach(move -> progress.put(move, MoveProgress.of(move, state, end.message())));
         if (end.ending() == Ending.INCOMPLETE) {
-            hooks.log(end.app().words() + " has not moved: " + end.message());
+            hooks.log(end.app().describe() + " has not moved: " + end.message());
         }
         // If a later run has taken over one app, stop moving all apps, because the later run expresses the newer
         // intent.
@@ -287,7 +287,7 @@ public final class Failover {
                     cluster(move.receiver()), move.app().namespace(), move.app().app(), entry));
         }
         return written.exceptionally(failure -> {
-            serial.execute(() -> hooks.log(end.app().words() + ": not in the history: " + Causes.words(failure)));
+            serial.execute(() -> hooks.log(end.app().describe() + ": not in the history: " + Causes.describe(failure)));
             return null;
         });
     }

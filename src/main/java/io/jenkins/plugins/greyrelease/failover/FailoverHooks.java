@@ -44,10 +44,10 @@ public interface FailoverHooks {
     /**
      * Asks a user to confirm that unreachable clusters are shut down.
      *
-     * @param silent the names of the unreachable clusters
+     * @param unreachable the names of the unreachable clusters
      * @param question the text to show to the user
      * @return an empty string if the user confirms; otherwise the reason why the failover must not proceed. Cancelling
      *     the future withdraws the question
      */
-    CompletableFuture<String> areOff(List<String> silent, String question);
+    CompletableFuture<String> areOff(List<String> unreachable, String question);
 }

@@ -71,8 +71,8 @@ public record FailoverPlan(
         }
 
         /** For example {@code shop/cart from gd9-a: nh-a has room for 3 of 10 pods}. */
-        public String words() {
-            return app.words() + " from " + from + ": " + String.join("; ", reasons);
+        public String describe() {
+            return app.describe() + " from " + from + ": " + String.join("; ", reasons);
         }
     }
 

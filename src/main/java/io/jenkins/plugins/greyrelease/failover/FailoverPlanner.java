@@ -142,7 +142,7 @@ final class FailoverPlanner {
                 continue;
             }
             if (known.isEmpty()) {
-                guessed.add(app.words());
+                guessed.add(app.describe());
             }
             fromOff(app, source, pods);
         }

@@ -22,15 +22,15 @@ public record FailoverScope(List<FleetMember> from, List<FleetMember> to, List<S
 
     /** Whether the app is in scope. */
     public boolean has(AppKey app) {
-        return namespaces.contains(app.namespace()) && (apps.isEmpty() || names(app));
+        return namespaces.contains(app.namespace()) && (apps.isEmpty() || selectsByName(app));
     }
 
     /** Whether the user has selected the app by its name. */
-    boolean names(AppKey app) {
-        return apps.stream().anyMatch(each -> isMeant(app, each));
+    boolean selectsByName(AppKey app) {
+        return apps.stream().anyMatch(each -> matches(app, each));
     }
 
-    static boolean isMeant(AppKey app, String text) {
-        return text.equals(app.app()) || text.equals(app.words());
+    static boolean matches(AppKey app, String text) {
+        return text.equals(app.app()) || text.equals(app.describe());
     }
 }

@@ -51,7 +51,9 @@ final class FailoverVerdict {
                     plan.needsUnreachableCluster() ? Outcome.UNREACHABLE : Outcome.REFUSED,
                     CountText.of(plan.refused().size(), "app") + " cannot go, so nothing was changed"
                             + (plan.moves().isEmpty() ? "" : "; 'partly' moves the others") + ":\n"
-                            + lines(plan.refused().stream().map(Refusal::words).toList()),
+                            + lines(plan.refused().stream()
+                                    .map(Refusal::describe)
+                                    .toList()),
                     plan));
         }
         if (!isEmpty) {
@@ -82,7 +84,7 @@ final class FailoverVerdict {
         List<String> open = apps(ends, Ending.OPEN);
         List<String> incomplete = ends.stream()
                 .filter(end -> end.ending() == Ending.INCOMPLETE)
-                .map(end -> end.app().words() + " from "
+                .map(end -> end.app().describe() + " from "
                         + end.moves().stream().map(Move::giver).distinct().collect(Collectors.joining(", ")) + ": "
                         + end.message())
                 .toList();
@@ -126,7 +128,7 @@ final class FailoverVerdict {
     private static String leftBehind(List<Result> ends, Optional<String> requests, boolean isReturn) {
         List<String> apps = ends.stream()
                 .filter(end -> end.ending() == Ending.INCOMPLETE)
-                .map(end -> end.app().words() + ": " + replicas(end))
+                .map(end -> end.app().describe() + ": " + replicas(end))
                 .toList();
         return "These apps stay as they are now:\n" + lines(apps) + "\n"
                 + requests.map(sentence -> sentence + " ").orElse("")
@@ -153,7 +155,7 @@ final class FailoverVerdict {
     private static List<String> apps(List<Result> ends, Ending ending) {
         return ends.stream()
                 .filter(end -> end.ending() == ending)
-                .map(end -> end.app().words())
+                .map(end -> end.app().describe())
                 .toList();
     }
 

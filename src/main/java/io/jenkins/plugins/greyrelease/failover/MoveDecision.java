@@ -93,7 +93,7 @@ record MoveDecision(AppKey app, List<Transfer> transfers, Turn turn, MoveView vi
         for (String home : homes(transfer)) {
             if (target.claimOn(home).isAfter(turn)
                     || claimInGiver(transfer, home).isAfter(turn)) {
-                return Optional.of(new End(Ending.SUPERSEDED, "a later run has taken over " + app.words()));
+                return Optional.of(new End(Ending.SUPERSEDED, "a later run has taken over " + app.describe()));
             }
             // If only the labels were removed, recording the move again would count its pods twice.
             if (!target.holds(home) && placed.contains(key(transfer, home))) {

@@ -30,15 +30,15 @@ public record MoveProgress(String app, String from, String to, int pods, State s
     }
 
     static MoveProgress of(Move move, State state, String message) {
-        return new MoveProgress(move.app().words(), move.giver(), move.receiver(), move.pods(), state, message);
+        return new MoveProgress(move.app().describe(), move.giver(), move.receiver(), move.pods(), state, message);
     }
 
     static MoveProgress arrived(AppKey app) {
-        return new MoveProgress(app.words(), "", "", 0, State.ARRIVED, "");
+        return new MoveProgress(app.describe(), "", "", 0, State.ARRIVED, "");
     }
 
     static MoveProgress of(Refusal refusal) {
         return new MoveProgress(
-                refusal.app().words(), refusal.from(), "", 0, State.REJECTED, String.join("; ", refusal.reasons()));
+                refusal.app().describe(), refusal.from(), "", 0, State.REJECTED, String.join("; ", refusal.reasons()));
     }
 }

@@ -36,10 +36,10 @@ import java.util.stream.Collectors;
  */
 final class MoveRun {
 
-    private static final Duration LONGEST_WAIT = Duration.ofSeconds(10);
+    private static final Duration MAX_WAIT = Duration.ofSeconds(10);
 
     /** After this time the move fails, so that the next run can ask the user whether the cluster is shut down. */
-    private static final Duration LONGEST_OUTAGE = Duration.ofMinutes(3);
+    private static final Duration MAX_OUTAGE = Duration.ofMinutes(3);
 
     /** A write that is needed more often than this is being reverted by another client. */
     private static final int MAX_REPEATS = 3;
@@ -96,7 +96,7 @@ final class MoveRun {
                 moves.stream().map(move -> move.transfer().receiver()).collect(Collectors.toSet());
         this.reader = new MoveReader(app, clusters, receivers, autoscalers);
         this.locks = new AppLocks(app, clusters, context, this::locked);
-        this.polls = new Backoff(context.ids(), Duration.ofSeconds(2), LONGEST_WAIT);
+        this.polls = new Backoff(context.ids(), Duration.ofSeconds(2), MAX_WAIT);
         this.retries = new Backoff(context.ids(), Duration.ofSeconds(1), Duration.ofSeconds(15));
         this.startedAt = now();
         this.lastReadAt = startedAt;
@@ -138,7 +138,7 @@ final class MoveRun {
             if (failure == null) {
                 decide(view);
             } else {
-                failed(failure, "read " + app.words());
+                failed(failure, "read " + app.describe());
             }
         }));
     }
@@ -192,7 +192,7 @@ final class MoveRun {
 
     private void hold(Wait wait) {
         context.requests().available(app, moves);
-        Optional<String> failure = context.requests().answer();
+        Optional<String> failure = context.requests().result();
         if (failure.isEmpty()) {
             // The traffic switch waits for a user, or for other apps, which another run may have locked. Neither wait
             // may block a release or count against this app's timeout.
@@ -204,7 +204,7 @@ final class MoveRun {
             locks.acquire();
             availableSince = availableSince == null ? startHold() : availableSince;
             waitsFor = wait.message();
-            readLater(holdLeft().compareTo(LONGEST_WAIT) < 0 ? holdLeft() : LONGEST_WAIT);
+            readLater(holdLeft().compareTo(MAX_WAIT) < 0 ? holdLeft() : MAX_WAIT);
         } else {
             end(Ending.INCOMPLETE, "the requests do not follow: " + failure.get());
         }
@@ -255,7 +255,7 @@ final class MoveRun {
                     if (failure == null) {
                         written(write, view);
                     } else {
-                        failed(failure, "scale " + app.words());
+                        failed(failure, "scale " + app.describe());
                     }
                 }));
     }
@@ -271,21 +271,21 @@ final class MoveRun {
         }
         if (!write.message().isEmpty()) {
             hasScaled = true;
-            context.log().accept(app.words() + ": " + write.message());
+            context.log().accept(app.describe() + ": " + write.message());
         }
         read();
     }
 
     private void report(String message) {
         if (!message.isEmpty() && !message.equals(waitsFor)) {
-            context.log().accept(app.words() + " waits: " + message);
+            context.log().accept(app.describe() + " waits: " + message);
         }
         waitsFor = message.isEmpty() ? "its lock is not acquired yet" : message;
     }
 
     private void failed(Throwable failure, String action) {
         KubeException cause = KubeCalls.cause(String.join(", ", clusters.keySet()), action, failure);
-        if (cause.passing() && now().minus(lastReadAt).compareTo(LONGEST_OUTAGE) <= 0) {
+        if (cause.passing() && now().minus(lastReadAt).compareTo(MAX_OUTAGE) <= 0) {
             waitsFor = cause.getMessage();
             readLater(retries.next(cause.retryAfter()));
         } else {
@@ -306,7 +306,7 @@ final class MoveRun {
         Result ended = new Result(app, moves, ending, message, hasScaled, new TreeMap<>(replicas));
         Runnable complete = () -> context.serial().execute(() -> result.complete(ended));
         // The deletion of a Lease is retried for minutes if its cluster is unreachable.
-        Scheduler.Timer limit = context.scheduler().after(LONGEST_WAIT, complete);
+        Scheduler.Timer limit = context.scheduler().after(MAX_WAIT, complete);
         locks.release().thenRun(() -> {
             limit.cancel();
             complete.run();

@@ -24,12 +24,12 @@ final class MoveWarnings {
         List<String> warnings = new ArrayList<>();
         source.flatMap(giver -> otherVersion(app, giver, target)).ifPresent(warnings::add);
         if (after.required() < pods) {
-            warnings.add("warning: " + app.words() + " will have " + CountText.of(after.required(), "pod") + " in "
+            warnings.add("warning: " + app.describe() + " will have " + CountText.of(after.required(), "pod") + " in "
                     + target.cluster() + " in place of " + pods + ". Scale it there first if it needs more");
         }
         source.filter(giver ->
                         giver.recorded().ownPods() == 0 && transfer.given(giver).ownPods() > 0)
-                .ifPresent(giver -> warnings.add("warning: " + app.words() + " keeps "
+                .ifPresent(giver -> warnings.add("warning: " + app.describe() + " keeps "
                         + CountText.of(transfer.given(giver).ownPods(), "pod") + " in " + giver.cluster()
                         + ", which had none before the failover. They were added by another client"));
         Stream.concat(source.stream(), Stream.of(target)).forEach(site -> ManagingTool.of(site.deployment())
@@ -44,7 +44,7 @@ final class MoveWarnings {
         PodTemplateSpec starting = target.deployment().getSpec().getTemplate();
         return PodImages.same(running, starting)
                 ? Optional.empty()
-                : Optional.of("warning: " + app.words() + " runs another version in " + target.cluster() + " ("
+                : Optional.of("warning: " + app.describe() + " runs another version in " + target.cluster() + " ("
                         + String.join(", ", PodImages.of(starting)) + ") than in " + source.cluster() + " ("
                         + String.join(", ", PodImages.of(running)) + "). If that is not intended, release it in "
                         + target.cluster() + " first");

@@ -34,9 +34,9 @@ final class NodeSeats {
         pods = capacity.pods().stream().filter(NodeSeats::runs).toList();
         Map<String, ResourceAmount> taken = new TreeMap<>();
         pods.forEach(
-                pod -> taken.merge(pod.getSpec().getNodeName(), NodeFit.wants(pod.getSpec()), ResourceAmount::plus));
+                pod -> taken.merge(pod.getSpec().getNodeName(), NodeFit.requests(pod.getSpec()), ResourceAmount::plus));
         free = nodes.stream()
-                .map(node -> NodeFit.room(node)
+                .map(node -> NodeFit.allocatable(node)
                         .minus(taken.getOrDefault(node.getMetadata().getName(), ResourceAmount.NONE)))
                 .toArray(ResourceAmount[]::new);
     }
@@ -56,44 +56,45 @@ final class NodeSeats {
      * @param namespace the pods' namespace, used to find existing pods of the same app
      * @return the number of pods that fit
      */
-    int seat(String namespace, PodTemplateSpec template, int count) {
+    int place(String namespace, PodTemplateSpec template, int count) {
         PodSpec pod = template.getSpec();
-        ResourceAmount wants = NodeFit.wants(pod);
-        boolean[] may = allowed.computeIfAbsent(NodeFit.of(pod), this::allowing).clone();
-        boolean apart = NodeFit.apart(pod);
+        ResourceAmount requests = NodeFit.requests(pod);
+        boolean[] eligible =
+                allowed.computeIfAbsent(NodeFit.of(pod), this::eligibleNodes).clone();
+        boolean apart = NodeFit.hasHostAntiAffinity(pod);
         if (apart) {
-            closeWhereItRuns(may, namespace, template);
+            excludeNodesRunningApp(eligible, namespace, template);
         }
-        List<Integer> seated = new ArrayList<>();
-        while (seated.size() < count) {
-            int node = emptiest(may, wants);
+        List<Integer> chosenNodes = new ArrayList<>();
+        while (chosenNodes.size() < count) {
+            int node = emptiest(eligible, requests);
             if (node < 0) {
-                seated.forEach(each -> free[each] = free[each].plus(wants));
-                return seated.size();
+                chosenNodes.forEach(each -> free[each] = free[each].plus(requests));
+                return chosenNodes.size();
             }
-            free[node] = free[node].minus(wants);
-            may[node] = !apart;
-            seated.add(node);
+            free[node] = free[node].minus(requests);
+            eligible[node] = !apart;
+            chosenNodes.add(node);
         }
         return count;
     }
 
-    private boolean[] allowing(NodeFit fit) {
-        boolean[] may = new boolean[nodes.size()];
-        for (int node = 0; node < may.length; node++) {
-            may[node] = fit.allows(nodes.get(node));
+    private boolean[] eligibleNodes(NodeFit fit) {
+        boolean[] eligible = new boolean[nodes.size()];
+        for (int node = 0; node < eligible.length; node++) {
+            eligible[node] = fit.allows(nodes.get(node));
         }
-        return may;
+        return eligible;
     }
 
-    private void closeWhereItRuns(boolean[] may, String namespace, PodTemplateSpec template) {
+    private void excludeNodesRunningApp(boolean[] eligible, String namespace, PodTemplateSpec template) {
         for (Pod pod : pods) {
             if (namespace.equals(pod.getMetadata().getNamespace())
                     && Selector.matches(
                             Selector.of(template.getMetadata().getLabels()),
                             pod.getMetadata().getLabels())) {
-                for (int node = 0; node < may.length; node++) {
-                    may[node] &= !nodes.get(node)
+                for (int node = 0; node < eligible.length; node++) {
+                    eligible[node] &= !nodes.get(node)
                             .getMetadata()
                             .getName()
                             .equals(pod.getSpec().getNodeName());
@@ -103,10 +104,12 @@ final class NodeSeats {
     }
 
     /** Returns the index of the eligible node with the most free CPU, or -1 if the pod fits on no node. */
-    private int emptiest(boolean[] may, ResourceAmount wants) {
+    private int emptiest(boolean[] eligible, ResourceAmount requests) {
         int best = -1;
-        for (int node = 0; node < may.length; node++) {
-            if (may[node] && free[node].holds(wants) && (best < 0 || free[node].milliCpu() > free[best].milliCpu())) {
+        for (int node = 0; node < eligible.length; node++) {
+            if (eligible[node]
+                    && free[node].holds(requests)
+                    && (best < 0 || free[node].milliCpu() > free[best].milliCpu())) {
                 best = node;
             }
         }

@@ -46,7 +46,7 @@ final class Obstacles {
     }
 
     /** KEDA scales a Deployment up again from 0 replicas; an HPA does not. */
-    static Optional<String> comesBack(SiteSnapshot site, Deployment app) {
+    static Optional<String> scalesUpFromZero(SiteSnapshot site, Deployment app) {
         return keda(scalers(site, app))
                 .map(name -> name + " would bring its pods back in " + site.cluster() + "; pause it");
     }
@@ -71,10 +71,10 @@ final class Obstacles {
     }
 
     /** Reports Services that select the app in the source cluster but not in the target cluster. */
-    static List<String> services(SiteSnapshot from, Deployment runs, SiteSnapshot to, Deployment here) {
-        List<String> lacks = new ArrayList<>();
+    static List<String> services(SiteSnapshot from, Deployment sourceApp, SiteSnapshot to, Deployment targetApp) {
+        List<String> problems = new ArrayList<>();
         for (Service each : from.services()) {
-            if (leads(each, runs)) {
+            if (selects(each, sourceApp)) {
                 String name = each.getMetadata().getName();
                 Optional<Service> same = to.services().stream()
                         .filter(other -> other.getMetadata().getName().equals(name)
@@ -83,16 +83,16 @@ final class Obstacles {
                                         .equals(each.getMetadata().getNamespace()))
                         .findFirst();
                 if (same.isEmpty()) {
-                    lacks.add("service/" + name + " is not there");
-                } else if (!leads(same.get(), here)) {
-                    lacks.add("service/" + name + " does not select its pods");
+                    problems.add("service/" + name + " is not there");
+                } else if (!selects(same.get(), targetApp)) {
+                    problems.add("service/" + name + " does not select its pods");
                 }
             }
         }
-        return lacks;
+        return problems;
     }
 
-    private static boolean leads(Service service, Deployment app) {
+    private static boolean selects(Service service, Deployment app) {
         Map<String, String> selector = service.getSpec().getSelector();
         return selector != null
                 && !selector.isEmpty()

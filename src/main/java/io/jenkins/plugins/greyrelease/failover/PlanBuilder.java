@@ -41,7 +41,7 @@ final class PlanBuilder {
         SiteRoom room = rooms.get(transfer.receiver());
         Optional<AppSite> found = room.site().app(app);
         if (found.isEmpty()) {
-            return List.of("has no deployment " + app.words() + "; apply its manifest there, 0 pods will do");
+            return List.of("has no deployment " + app.describe() + "; apply its manifest there, 0 pods will do");
         }
         AppSite target = found.get();
         Optional<SiteSnapshot> giver = survey.giver(transfer.giver());
@@ -51,7 +51,7 @@ final class PlanBuilder {
         source.ifPresent(runs -> obstacles.addAll(
                 Obstacles.services(giver.orElseThrow(), runs.deployment(), room.site(), target.deployment())));
         if (obstacles.isEmpty()) {
-            obstacles.addAll(room.take(app, after));
+            obstacles.addAll(room.reserve(app, after));
         }
         if (obstacles.isEmpty()) {
             List<AppSite> sites =
@@ -87,7 +87,7 @@ final class PlanBuilder {
         Optional<String> obstacle = survey.giver(transfer.giver())
                 .flatMap(site -> site.app(app).flatMap(source -> Obstacles.underRelease(source)
                         .or(() -> transfer.given(source).required() == 0
-                                ? Obstacles.comesBack(site, source.deployment())
+                                ? Obstacles.scalesUpFromZero(site, source.deployment())
                                 : Optional.empty())));
         obstacle.ifPresent(reason -> reject(app, transfer.giver(), List.of(reason)));
         return obstacle.isPresent();
@@ -106,10 +106,10 @@ final class PlanBuilder {
      */
     void leave(AppKey app, String giver, String reason) {
         misplaced.add(app);
-        if (survey.scope().names(app)) {
+        if (survey.scope().selectsByName(app)) {
             reject(app, giver, List.of(reason));
         } else {
-            staying.add(app.words() + ": " + reason);
+            staying.add(app.describe() + ": " + reason);
         }
     }
 

@@ -16,21 +16,24 @@ final class PlanText {
     static List<String> table(FailoverPlan plan) {
         List<String> lines = new ArrayList<>(plan.remarks());
         lines.add(summary(plan));
-        int app = width(plan, move -> move.app().words());
+        int app = width(plan, move -> move.app().describe());
         int giver = width(plan, Move::giver);
         for (Move move : plan.moves()) {
             lines.add(String.format(
                     "  %-" + app + "s  %5d pods  %-" + giver + "s -> %s",
-                    move.app().words(),
+                    move.app().describe(),
                     move.pods(),
                     move.giver(),
                     move.receiver()));
         }
-        section(lines, "cannot go:", plan.refused().stream().map(Refusal::words).toList());
+        section(
+                lines,
+                "cannot go:",
+                plan.refused().stream().map(Refusal::describe).toList());
         section(
                 lines,
                 "already in the destination:",
-                plan.arrived().stream().map(AppKey::words).toList());
+                plan.arrived().stream().map(AppKey::describe).toList());
         section(lines, "stays behind:", plan.staying());
         return lines;
     }

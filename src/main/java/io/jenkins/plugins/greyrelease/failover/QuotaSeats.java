@@ -29,19 +29,19 @@ final class QuotaSeats {
     }
 
     /** The app's pod template with the namespace's LimitRange defaults applied. */
-    PodTemplateSpec filled(String namespace, Deployment app) {
+    PodTemplateSpec withDefaults(String namespace, Deployment app) {
         return LimitDefaults.fill(app.getSpec().getTemplate(), ranges.getOrDefault(namespace, List.of()));
     }
 
     /** Describes each quota that the additional pods would exceed. */
-    List<String> shortfalls(String namespace, PodTemplateSpec template, int more) {
-        return QuotaRoom.shortfalls(quotas.getOrDefault(namespace, List.of()), template, more).stream()
-                .map(each -> each.says(more == 1 ? "1 more pod" : more + " more pods"))
+    List<String> shortfalls(String namespace, PodTemplateSpec template, int additionalPods) {
+        return QuotaRoom.shortfalls(quotas.getOrDefault(namespace, List.of()), template, additionalPods).stream()
+                .map(each -> each.describe(additionalPods == 1 ? "1 more pod" : additionalPods + " more pods"))
                 .toList();
     }
 
     /** Reserves quota for the additional pods. */
-    void take(String namespace, PodTemplateSpec template, int more) {
-        quotas.computeIfPresent(namespace, (same, all) -> QuotaRoom.after(all, template, more));
+    void reserve(String namespace, PodTemplateSpec template, int additionalPods) {
+        quotas.computeIfPresent(namespace, (same, all) -> QuotaRoom.after(all, template, additionalPods));
     }
 }

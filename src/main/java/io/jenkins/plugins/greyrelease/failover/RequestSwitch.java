@@ -20,26 +20,26 @@ import java.util.concurrent.Executor;
 final class RequestSwitch {
     private final FailoverHooks hooks;
     private final Executor serial;
-    private final Set<AppKey> coming;
-    private final List<Move> up = new ArrayList<>();
+    private final Set<AppKey> pendingApps;
+    private final List<Move> availableMoves = new ArrayList<>();
     private final boolean partly;
-    private Optional<String> answer;
-    private CompletableFuture<String> asked;
+    private Optional<String> result;
+    private CompletableFuture<String> switchCall;
 
     /** @param partly whether to switch traffic even if the pods of some apps do not become available */
     RequestSwitch(FailoverHooks hooks, Executor serial, Set<AppKey> apps, boolean partly) {
         this.partly = partly;
         this.hooks = hooks;
         this.serial = serial;
-        this.coming = new HashSet<>(apps);
-        this.answer = hooks.switchesRequests() ? Optional.empty() : Optional.of("");
+        this.pendingApps = new HashSet<>(apps);
+        this.result = hooks.switchesRequests() ? Optional.empty() : Optional.of("");
     }
 
     /** Called when the pods of an app are available in its receivers. */
     void available(AppKey app, List<Move> moves) {
-        if (coming.remove(app)) {
-            up.addAll(moves);
-            begin();
+        if (pendingApps.remove(app)) {
+            availableMoves.addAll(moves);
+            startIfReady();
         }
     }
 
@@ -48,19 +48,19 @@ final class RequestSwitch {
      * them.
      */
     void ended(AppKey app) {
-        if (coming.remove(app)) {
-            if (!partly && answer.isEmpty()) {
-                answer = Optional.of(app.words() + " has not come up, and 'partly' is not set");
+        if (pendingApps.remove(app)) {
+            if (!partly && result.isEmpty()) {
+                result = Optional.of(app.describe() + " has not come up, and 'partly' is not set");
             }
-            begin();
+            startIfReady();
         }
     }
 
-    private void begin() {
-        if (coming.isEmpty() && !up.isEmpty() && asked == null && answer.isEmpty()) {
-            asked = hooks.switchRequests(List.copyOf(up));
-            asked.whenComplete((no, failure) ->
-                    serial.execute(() -> answer = Optional.of(failure == null ? no : Causes.words(failure))));
+    private void startIfReady() {
+        if (pendingApps.isEmpty() && !availableMoves.isEmpty() && switchCall == null && result.isEmpty()) {
+            switchCall = hooks.switchRequests(List.copyOf(availableMoves));
+            switchCall.whenComplete((error, failure) ->
+                    serial.execute(() -> result = Optional.of(failure == null ? error : Causes.describe(failure))));
         }
     }
 
@@ -68,8 +68,8 @@ final class RequestSwitch {
      * The result of the switch: an empty string on success, otherwise the reason for the failure. The Optional is empty
      * while the result is pending.
      */
-    Optional<String> answer() {
-        return answer;
+    Optional<String> result() {
+        return result;
     }
 
     /** Describes the progress of the switch, for a run that ends early; empty if this run does not switch traffic. */
@@ -77,11 +77,11 @@ final class RequestSwitch {
         if (!hooks.switchesRequests()) {
             return Optional.empty();
         }
-        if (asked == null) {
+        if (switchCall == null) {
             return Optional.of("The block or command that switches the requests has not run.");
         }
         return Optional.of(
-                answer.filter(String::isEmpty).isPresent()
+                result.filter(String::isEmpty).isPresent()
                         ? "The block or command that switches the requests has run, and is not undone."
                         : "The block or command that switches the requests was started and did not complete. Check"
                                 + " where the requests go.");
@@ -89,9 +89,9 @@ final class RequestSwitch {
 
     /** Cancels a pending switch. */
     void stop() {
-        answer = answer.or(() -> Optional.of("stopped"));
-        if (asked != null) {
-            asked.cancel(false);
+        result = result.or(() -> Optional.of("stopped"));
+        if (switchCall != null) {
+            switchCall.cancel(false);
         }
     }
 }

@@ -101,7 +101,7 @@ final class ReturnPlanner {
                     movedTo,
                     List.of("it was moved on to " + passedOn.get() + ". Add " + passedOn.get() + " to 'to'"));
         } else {
-            plan.remark("warning: " + movedTo + " has no record of the pods of " + app.words() + " from "
+            plan.remark("warning: " + movedTo + " has no record of the pods of " + app.describe() + " from "
                     + home.cluster() + ". They are started there again, and none are stopped");
             add(app, ownShare(host.isPresent() ? Scope.PLANNED : Scope.GIVER_DELETED, movedTo, home));
         }

@@ -55,28 +55,28 @@ final class SiteRoom {
     }
 
     /** Reserves capacity for this state, or returns the shortfalls and reserves nothing. */
-    List<String> take(AppKey app, Placement after) {
+    List<String> reserve(AppKey app, Placement after) {
         int before = planned.containsKey(app) ? planned.get(app).required() : 0;
-        int more = after.required() - Math.max(app(app).replicas(), before);
-        List<String> shortfalls = more > 0 ? seat(app, more) : List.of();
+        int additionalPods = after.required() - Math.max(app(app).replicas(), before);
+        List<String> shortfalls = additionalPods > 0 ? reservePods(app, additionalPods) : List.of();
         if (shortfalls.isEmpty()) {
             planned.put(app, after);
         }
         return shortfalls;
     }
 
-    private List<String> seat(AppKey app, int more) {
+    private List<String> reservePods(AppKey app, int additionalPods) {
         String namespace = app.namespace();
-        PodTemplateSpec template = quotas.filled(namespace, site.apps().get(app));
-        List<String> shortfalls = quotas.shortfalls(namespace, template, more);
+        PodTemplateSpec template = quotas.withDefaults(namespace, site.apps().get(app));
+        List<String> shortfalls = quotas.shortfalls(namespace, template, additionalPods);
         if (!shortfalls.isEmpty()) {
             return shortfalls;
         }
-        int room = seats.seat(namespace, template, more);
-        if (room < more) {
-            return List.of("its nodes have room for " + room + " of " + CountText.of(more, "pod"));
+        int room = seats.place(namespace, template, additionalPods);
+        if (room < additionalPods) {
+            return List.of("its nodes have room for " + room + " of " + CountText.of(additionalPods, "pod"));
         }
-        quotas.take(namespace, template, more);
+        quotas.reserve(namespace, template, additionalPods);
         return List.of();
     }
 

@@ -107,7 +107,7 @@ record SiteSurvey(
     List<String> unknownApps() {
         SortedSet<AppKey> known = apps();
         return scope.apps().stream()
-                .filter(name -> known.stream().noneMatch(app -> FailoverScope.isMeant(app, name)))
+                .filter(name -> known.stream().noneMatch(app -> FailoverScope.matches(app, name)))
                 .toList();
     }
 
@@ -136,12 +136,13 @@ record SiteSurvey(
         ImageSources images = new ImageSources(registries, scheduler);
         var givers = Futures.all((isReturn ? scope.to() : scope.from())
                 .stream()
-                        .map(member -> answer(member, () -> new SiteReader(member, scope).giver(), scheduler, 1))
+                        .map(member ->
+                                readWithRetries(member, () -> new SiteReader(member, scope).giver(), scheduler, 1))
                         .toList());
         var receivers = Futures.all((isReturn ? scope.from() : scope.to())
                 .stream()
-                        .map(member ->
-                                answer(member, () -> new SiteReader(member, scope).receiver(images), scheduler, 1))
+                        .map(member -> readWithRetries(
+                                member, () -> new SiteReader(member, scope).receiver(images), scheduler, 1))
                         .toList());
         return givers.thenCombine(
                 receivers,
@@ -161,7 +162,7 @@ record SiteSurvey(
         return errors;
     }
 
-    private static CompletableFuture<Answer> answer(
+    private static CompletableFuture<Answer> readWithRetries(
             FleetMember member, Supplier<CompletableFuture<SiteSnapshot>> read, Scheduler scheduler, int attempt) {
         return read.get()
                 .thenApply(site -> new Answer(member.name(), Optional.of(site), ""))
@@ -174,10 +175,11 @@ record SiteSurvey(
                         return CompletableFuture.completedFuture(
                                 new Answer(member.name(), Optional.empty(), cause.getMessage()));
                     }
-                    CompletableFuture<Answer> again = new CompletableFuture<>();
+                    CompletableFuture<Answer> retry = new CompletableFuture<>();
                     scheduler.after(
-                            RETRY_INTERVAL, () -> Futures.pass(answer(member, read, scheduler, attempt + 1), again));
-                    return again;
+                            RETRY_INTERVAL,
+                            () -> Futures.pass(readWithRetries(member, read, scheduler, attempt + 1), retry));
+                    return retry;
                 });
     }
 }

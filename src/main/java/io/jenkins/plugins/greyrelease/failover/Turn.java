@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  */
 public record Turn(int number, String id) implements Comparable<Turn> {
 
-    private static final Pattern FORM = Pattern.compile("(\\d{1,9})-([a-z0-9]+)");
+    private static final Pattern LABEL_PATTERN = Pattern.compile("(\\d{1,9})-([a-z0-9]+)");
     private static final Comparator<Turn> ORDER =
             Comparator.comparingInt(Turn::number).thenComparing(Turn::id);
 
@@ -21,7 +21,7 @@ public record Turn(int number, String id) implements Comparable<Turn> {
 
     /** Returns {@link #NONE} for a label that is not valid. */
     static Turn parse(String label) {
-        Matcher parts = FORM.matcher(label);
+        Matcher parts = LABEL_PATTERN.matcher(label);
         return parts.matches() ? new Turn(Integer.parseInt(parts.group(1)), parts.group(2)) : NONE;
     }
 

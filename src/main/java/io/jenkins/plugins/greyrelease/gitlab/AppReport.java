@@ -25,7 +25,7 @@ record AppReport(
         clusters = List.copyOf(clusters);
     }
 
-    static AppReport begin(String app) {
+    static AppReport start(String app) {
         return new AppReport(app, "", DeployState.RUNNING, null, List.of());
     }
 
@@ -34,8 +34,8 @@ record AppReport(
     }
 
     /** Returns a copy which records that this commit status was reported to GitLab. */
-    AppReport told(DeployState what) {
-        return new AppReport(app, image, state, what, clusters);
+    AppReport withReported(DeployState reported) {
+        return new AppReport(app, image, state, reported, clusters);
     }
 
     /** Returns a copy with the change applied to each cluster report. */
@@ -45,7 +45,7 @@ record AppReport(
     }
 
     /** Applies a notification from a release of this version. */
-    AppReport heard(Notice notice) {
+    AppReport onNotice(Notice notice) {
         String text = notice.text();
         AppReport now = notice.release()
                 .map(Notice.Subject::image)
@@ -53,16 +53,16 @@ record AppReport(
                 .map(found -> new AppReport(app, found, state, known, clusters))
                 .orElse(this);
         return switch (notice.kind()) {
-            case STARTED -> now.as(DeployState.RUNNING);
-            case CLUSTER_STARTED -> now.at(notice, DeployState.RUNNING, text);
+            case STARTED -> now.withState(DeployState.RUNNING);
+            case CLUSTER_STARTED -> now.withClusterState(notice, DeployState.RUNNING, text);
             case BATCH_DONE ->
-                now.at(
+                now.withClusterState(
                         notice,
                         DeployState.RUNNING,
                         "batch " + notice.batch() + (notice.batches() == 0 ? "" : " of " + notice.batches())
                                 + " is done");
-            case CLUSTER_DONE -> now.at(notice, DeployState.SUCCESS, "runs it");
-            case ROLLED_BACK -> now.at(notice, DeployState.FAILED, "was rolled back");
+            case CLUSTER_DONE -> now.withClusterState(notice, DeployState.SUCCESS, "runs it");
+            case ROLLED_BACK -> now.withClusterState(notice, DeployState.FAILED, "was rolled back");
             case ENDED -> now.ended(notice);
             default ->
                 now.with(each -> notice.clusters().contains(each.cluster()) ? each.with(each.state(), text) : each);
@@ -75,22 +75,22 @@ record AppReport(
      */
     AppReport replaced(Notice notice) {
         return notice.kind() == Notice.Kind.CLUSTER_DONE
-                ? as(DeployState.FAILED)
+                ? withState(DeployState.FAILED)
                         .with(each -> notice.clusters().contains(each.cluster())
                                 ? each.with(DeployState.FAILED, "runs an earlier version again")
                                 : each)
                 : this;
     }
 
-    private AppReport as(DeployState now) {
+    private AppReport withState(DeployState now) {
         return new AppReport(app, image, now, known, clusters);
     }
 
-    private AppReport at(Notice notice, DeployState now, String text) {
+    private AppReport withClusterState(Notice notice, DeployState now, String text) {
         List<ClusterReport> all = new ArrayList<>(clusters);
         for (String cluster : notice.clusters()) {
             if (all.stream().noneMatch(each -> each.cluster().equals(cluster))) {
-                all.add(ClusterReport.begin(cluster));
+                all.add(ClusterReport.start(cluster));
             }
         }
         return new AppReport(app, image, state, known, all)
@@ -103,15 +103,20 @@ record AppReport(
      */
     private AppReport ended(Notice notice) {
         return switch (notice.outcome()) {
-            case "released" -> at(notice, DeployState.SUCCESS, "runs it").as(DeployState.SUCCESS);
+            case "released" ->
+                withClusterState(notice, DeployState.SUCCESS, "runs it").withState(DeployState.SUCCESS);
             case "superseded" ->
-                left(DeployState.CANCELED, "a newer release took over").as(DeployState.CANCELED);
-            case "rolled-back" -> left(DeployState.FAILED, "was rolled back").as(DeployState.FAILED);
-            default -> left(DeployState.FAILED, "does not run it everywhere").as(DeployState.FAILED);
+                endRunningClusters(DeployState.CANCELED, "a newer release took over")
+                        .withState(DeployState.CANCELED);
+            case "rolled-back" ->
+                endRunningClusters(DeployState.FAILED, "was rolled back").withState(DeployState.FAILED);
+            default ->
+                endRunningClusters(DeployState.FAILED, "does not run it everywhere")
+                        .withState(DeployState.FAILED);
         };
     }
 
-    private AppReport left(DeployState now, String text) {
+    private AppReport endRunningClusters(DeployState now, String text) {
         return with(each -> each.state() == DeployState.RUNNING ? each.with(now, text) : each);
     }
 }

@@ -16,17 +16,17 @@ record ClusterReport(
         @CheckForNull DeployState known,
         long deployment) {
 
-    static ClusterReport begin(String cluster) {
+    static ClusterReport start(String cluster) {
         return new ClusterReport(cluster, DeployState.RUNNING, "", null, 0);
     }
 
-    ClusterReport with(DeployState now, String words) {
-        return new ClusterReport(cluster, now, words, known, deployment);
+    ClusterReport with(DeployState newState, String message) {
+        return new ClusterReport(cluster, newState, message, known, deployment);
     }
 
     /** Returns a copy which records that this state was reported to GitLab under this deployment id. */
-    ClusterReport told(DeployState what, long id) {
-        return new ClusterReport(cluster, state, text, what, id);
+    ClusterReport withReported(DeployState reported, long id) {
+        return new ClusterReport(cluster, state, text, reported, id);
     }
 
     boolean isBehind() {

@@ -25,11 +25,11 @@ final class CommentText {
     }
 
     private static String rows(AppReport app) {
-        String beginning = "| " + code(app.app()) + " | " + code(app.image()) + " | ";
+        String prefix = "| " + code(app.app()) + " | " + code(app.image()) + " | ";
         return app.clusters().isEmpty()
-                ? beginning + " | " + app.state().word() + " |\n"
+                ? prefix + " | " + app.state().word() + " |\n"
                 : app.clusters().stream()
-                        .map(each -> beginning + code(each.cluster()) + " | " + code(each.text()) + " |\n")
+                        .map(each -> prefix + code(each.cluster()) + " | " + code(each.text()) + " |\n")
                         .collect(Collectors.joining());
     }
 

@@ -40,14 +40,14 @@ public record CommitLink(
     }
 
     /** Creates the link of a run that has not released anything yet. */
-    public static CommitLink begin(String run, String page, String project, String commit, List<String> only) {
+    public static CommitLink start(String run, String page, String project, String commit, List<String> only) {
         // Each run of the command line tool has a unique name, so map them all to one job.
         String job = run.replaceFirst("#\\d+$", "").replaceFirst("^grey \\w+$", "grey");
         return new CommitLink(run, job, page, project, commit, "", only, List.of(), "", List.of(), false);
     }
 
     /** Applies a notification. */
-    CommitLink heard(Notice notice, List<String> ids) {
+    CommitLink onNotice(Notice notice, List<String> ids) {
         CommitLink known = new CommitLink(run, job, page, project, commit, id, only, apps, comment, ids, ended);
         if (notice.release().isEmpty()
                 || !only.isEmpty() && !only.contains(notice.release().get().app())) {
@@ -64,10 +64,10 @@ public record CommitLink(
             // An approval that comes before any release.
             return known;
         }
-        AppReport now = before.orElseGet(() -> AppReport.begin(subject.namespace() + "/" + subject.app()))
-                .heard(notice);
+        AppReport updated = before.orElseGet(() -> AppReport.start(subject.namespace() + "/" + subject.app()))
+                .onNotice(notice);
         List<AppReport> all = new ArrayList<>(apps);
-        before.ifPresentOrElse(app -> all.set(all.indexOf(app), now), () -> all.add(now));
+        before.ifPresentOrElse(app -> all.set(all.indexOf(app), updated), () -> all.add(updated));
         return new CommitLink(run, job, page, project, commit, id, only, all, comment, ids, ended);
     }
 
@@ -95,8 +95,8 @@ public record CommitLink(
     }
 
     /** Stores the commit id that GitLab resolved, because a branch may move later. */
-    CommitLink found(String as) {
-        return new CommitLink(run, job, page, project, commit, as, only, apps, comment, told, ended);
+    CommitLink withCommitId(String commitId) {
+        return new CommitLink(run, job, page, project, commit, commitId, only, apps, comment, told, ended);
     }
 
     /** Records that this comment was written to GitLab. */
@@ -110,7 +110,7 @@ public record CommitLink(
     }
 
     /** Marks the run as ended. */
-    CommitLink over() {
+    CommitLink asEnded() {
         return new CommitLink(run, job, page, project, commit, id, only, apps, comment, told, true);
     }
 

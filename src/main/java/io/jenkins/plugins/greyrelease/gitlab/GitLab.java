@@ -28,9 +28,9 @@ import java.util.regex.Pattern;
  */
 public final class GitLab {
     private static final Pattern ID = Pattern.compile("[0-9a-f]{40,64}");
-    private static final int PAGE = 100;
+    private static final int PAGE_SIZE = 100;
     /** GitLab's error message when a commit status already has the requested state. */
-    private static final String SAME = "Cannot transition status";
+    private static final String STATUS_UNCHANGED = "Cannot transition status";
 
     private final String url;
     private final Supplier<ServiceLogin> login;
@@ -67,16 +67,16 @@ public final class GitLab {
 
     /** Finds a commit by its id, its branch or its tag. */
     CompletableFuture<Place> find(String project, String commit) {
-        String one = "/projects/" + encoded(project) + "/repository/commits/";
-        String doing = commit + " of " + project;
-        return answer("read commit " + doing, "GET", one + encoded(commit), Map.of())
-                .thenApply(found -> one + id(found))
+        String commitsPath = "/projects/" + encoded(project) + "/repository/commits/";
+        String action = commit + " of " + project;
+        return send("read commit " + action, "GET", commitsPath + encoded(commit), Map.of())
+                .thenApply(found -> commitsPath + id(found))
                 .thenCompose(found -> call(
-                                "read the merge requests of " + doing, "GET", found + "/merge_requests", Map.of())
-                        .thenCompose(requests -> place(
-                                found.substring(one.length()),
+                                "read the merge requests of " + action, "GET", found + "/merge_requests", Map.of())
+                        .thenCompose(requests -> resolve(
+                                found.substring(commitsPath.length()),
                                 requests,
-                                () -> call("read the branches of " + doing, "GET", found + "/refs", Map.of()))));
+                                () -> call("read the branches of " + action, "GET", found + "/refs", Map.of()))));
     }
 
     private static String id(HttpAnswer answer) {
@@ -91,7 +91,7 @@ public final class GitLab {
      * A merge request shows the clusters to which its source branch was deployed, or, once it is merged, its target
      * branch: GitLab's {@code MergeRequest#environments_for}.
      */
-    private static CompletableFuture<Place> place(
+    private static CompletableFuture<Place> resolve(
             String id, JsonNode requests, Supplier<CompletableFuture<JsonNode>> refs) {
         List<JsonNode> open = Json.elements(requests)
                 .filter(each -> !each.path("state").asText().equals("closed"))
@@ -124,22 +124,23 @@ public final class GitLab {
         String statuses = "/projects/" + encoded(project) + "/statuses/" + commit.id();
         return Futures.recover(
                 call("set the status of " + commit.id(), "POST", statuses, body).thenApply(done -> null),
-                cause -> cause instanceof HttpFailure http && http.answer().contains(SAME),
+                cause -> cause instanceof HttpFailure http && http.answer().contains(STATUS_UNCHANGED),
                 null);
     }
 
     /**
      * Creates or updates a deployment.
      *
-     * @param before the id of the deployment to update; 0 to create one
+     * @param deploymentId the id of the deployment to update; 0 to create one
      * @return the id of the deployment
      */
-    CompletableFuture<Long> deployed(String project, Place commit, String environment, DeployState state, long before) {
+    CompletableFuture<Long> reportDeployment(
+            String project, Place commit, String environment, DeployState state, long deploymentId) {
         String all = "/projects/" + encoded(project) + "/deployments";
-        String doing = "tell of the deployment to " + environment;
-        CompletableFuture<JsonNode> answer = before == 0
+        String action = "tell of the deployment to " + environment;
+        CompletableFuture<JsonNode> answer = deploymentId == 0
                 ? call(
-                        doing,
+                        action,
                         "POST",
                         all,
                         Map.of(
@@ -148,7 +149,7 @@ public final class GitLab {
                                 "ref", commit.ref(),
                                 "tag", commit.tag(),
                                 "status", state.word()))
-                : call(doing, "PUT", all + "/" + before, Map.of("status", state.word()));
+                : call(action, "PUT", all + "/" + deploymentId, Map.of("status", state.word()));
         return answer.thenApply(deployment -> deployment.path("id").asLong());
     }
 
@@ -158,21 +159,21 @@ public final class GitLab {
      */
     CompletableFuture<Void> comment(String project, long request, String mark, String text) {
         String notes = "/projects/" + encoded(project) + "/merge_requests/" + request + "/notes";
-        String doing = "comment on merge request !" + request;
+        String action = "comment on merge request !" + request;
         Map<String, Object> body = Map.of("body", text);
-        return own(notes, doing, mark, 1)
+        return findOwnComment(notes, action, mark, 1)
                 .thenCompose(id -> id.isEmpty()
-                        ? call(doing, "POST", notes, body)
-                        : call(doing, "PUT", notes + "/" + id.get(), body)
+                        ? call(action, "POST", notes, body)
+                        : call(action, "PUT", notes + "/" + id.get(), body)
                                 .exceptionallyCompose(failure -> HttpFailure.is(failure, Reason.FORBIDDEN)
-                                        ? call(doing, "POST", notes, body)
+                                        ? call(action, "POST", notes, body)
                                         : CompletableFuture.failedFuture(failure)))
                 .thenApply(done -> null);
     }
 
-    private CompletableFuture<Optional<Long>> own(String notes, String doing, String mark, int page) {
-        String query = "?sort=desc&order_by=created_at&per_page=" + PAGE + "&page=" + page;
-        return answer(doing, "GET", notes + query, Map.of()).thenCompose(answer -> {
+    private CompletableFuture<Optional<Long>> findOwnComment(String notes, String action, String mark, int page) {
+        String query = "?sort=desc&order_by=created_at&per_page=" + PAGE_SIZE + "&page=" + page;
+        return send(action, "GET", notes + query, Map.of()).thenCompose(answer -> {
             Optional<Long> mine = Json.elements(answer.json())
                     .filter(each -> each.path("body").asText().startsWith(mark))
                     .findFirst()
@@ -181,35 +182,35 @@ public final class GitLab {
             boolean last = answer.header("X-Next-Page").orElse("").isEmpty();
             return mine.isPresent() || last
                     ? CompletableFuture.completedFuture(mine)
-                    : own(notes, doing, mark, page + 1);
+                    : findOwnComment(notes, action, mark, page + 1);
         });
     }
 
-    private CompletableFuture<JsonNode> call(String doing, String method, String path, Map<String, Object> body) {
-        return answer(doing, method, path, body).thenApply(HttpAnswer::json);
+    private CompletableFuture<JsonNode> call(String action, String method, String path, Map<String, Object> body) {
+        return send(action, method, path, body).thenApply(HttpAnswer::json);
     }
 
-    private CompletableFuture<HttpAnswer> answer(String doing, String method, String path, Map<String, Object> body) {
+    private CompletableFuture<HttpAnswer> send(String action, String method, String path, Map<String, Object> body) {
         try {
             Optional<byte[]> json = body.isEmpty() ? Optional.empty() : Optional.of(Json.bytes(body));
-            return caller.json(doing, method, URI.create(url + "/api/v4" + path), json, token(login.get()))
+            return caller.json(action, method, URI.create(url + "/api/v4" + path), json, token(login.get()))
                     .exceptionally(failure -> {
-                        throw explained(doing, failure);
+                        throw withHint(action, failure);
                     });
         } catch (IllegalStateException e) {
             // The credentials are not available.
             return CompletableFuture.failedFuture(
-                    new HttpFailure(caller.system(), doing, Reason.UNAUTHORIZED, 0, e.getMessage(), ""));
+                    new HttpFailure(caller.system(), action, Reason.UNAUTHORIZED, 0, e.getMessage(), ""));
         }
     }
 
     /** Adds a hint to a 404 response, which GitLab also returns for objects that the account may not see. */
-    private static CompletionException explained(String doing, Throwable failure) {
+    private static CompletionException withHint(String action, Throwable failure) {
         Throwable cause = Causes.of(failure);
         return new CompletionException(
                 cause instanceof HttpFailure http && http.reason() == Reason.NOT_FOUND
                         ? http.reworded(
-                                doing,
+                                action,
                                 "check project and commit, and that its account is a member of the project, at least a"
                                         + " Developer")
                         : cause);

@@ -18,10 +18,10 @@ import java.util.function.UnaryOperator;
  * only the differences, so outdated intermediate states are never sent.
  */
 public final class LinkedCommit extends RunFollower {
-    private static final int REMEMBERED = 500;
+    private static final int MAX_RECENT_IDS = 500;
 
     private final Commits commits;
-    private final RecentIds told;
+    private final RecentIds seenIds;
     private final String target;
     private CommitLink link;
 
@@ -29,7 +29,7 @@ public final class LinkedCommit extends RunFollower {
         super(commits);
         this.link = link;
         this.commits = commits;
-        this.told = new RecentIds(REMEMBERED, link.told());
+        this.seenIds = new RecentIds(MAX_RECENT_IDS, link.told());
         String apps = link.only().isEmpty() ? "" : " (" + String.join(", ", link.only()) + ")";
         this.target = link.commit() + " of " + link.project() + apps;
     }
@@ -50,22 +50,22 @@ public final class LinkedCommit extends RunFollower {
     }
 
     @Override
-    protected void hear(Notice notice) {
-        if (told.add(notice.id())) {
-            save(link.heard(notice, told.ids()));
-            plan();
+    protected void onNotice(Notice notice) {
+        if (seenIds.add(notice.id())) {
+            save(link.onNotice(notice, seenIds.ids()));
+            scheduleWrite();
         }
     }
 
-    private void save(CommitLink now) {
-        link = now;
+    private void save(CommitLink current) {
+        link = current;
         commits.store().save(link);
     }
 
     @Override
     protected void noteEnd(boolean success, String how) {
-        save(link.over());
-        plan();
+        save(link.asEnded());
+        scheduleWrite();
     }
 
     @Override
@@ -90,7 +90,7 @@ public final class LinkedCommit extends RunFollower {
     }
 
     @Override
-    protected List<String> untold() {
+    protected List<String> unreported() {
         return isBehind() ? List.of("GitLab does not know how far the release of " + target + " is") : List.of();
     }
 
@@ -102,7 +102,7 @@ public final class LinkedCommit extends RunFollower {
                     new Attempt(() -> {}, List.of("no GitLab is configured any more")));
         }
         Writing writing = new Writing(gitlab.get(), link);
-        return writing.all().thenApply(done -> new Attempt(() -> save(writing.noted(link)), writing.failed));
+        return writing.all().thenApply(done -> new Attempt(() -> save(writing.recordWrites(link)), writing.failed));
     }
 
     /** One attempt to bring GitLab up to date. A failed write does not prevent the remaining writes. */
@@ -124,32 +124,32 @@ public final class LinkedCommit extends RunFollower {
         }
 
         /** Records the successful writes in the current link, which may have changed since the attempt started. */
-        CommitLink noted(CommitLink now) {
-            CommitLink noted = now;
+        CommitLink recordWrites(CommitLink current) {
+            CommitLink noted = current;
             for (UnaryOperator<CommitLink> each : written) {
                 noted = each.apply(noted);
             }
             return noted;
         }
 
-        private CompletableFuture<Void> write(Place place) {
-            written.add(now -> now.found(place.id()));
+        private CompletableFuture<Void> write(Place commit) {
+            written.add(current -> current.withCommitId(commit.id()));
             CompletableFuture<Void> all = CompletableFuture.completedFuture(null);
             for (AppReport app : link.apps()) {
                 if (app.state() != app.known()) {
                     all = then(all, () -> gitlab.status(
-                                    link.project(), place, app.state(), "grey-release/" + app.app(), link.page())
-                            .thenAccept(done -> written.add(now ->
-                                    now.with(each -> each.app().equals(app.app()) ? each.told(app.state()) : each))));
+                                    link.project(), commit, app.state(), "grey-release/" + app.app(), link.page())
+                            .thenAccept(done -> written.add(now -> now.with(
+                                    each -> each.app().equals(app.app()) ? each.withReported(app.state()) : each))));
                 }
                 for (ClusterReport cluster : app.clusters()) {
                     if (cluster.isBehind()) {
-                        all = then(all, () -> deployed(place, app, cluster));
+                        all = then(all, () -> reportDeployment(commit, app, cluster));
                     }
                 }
             }
             String text = CommentText.of(link);
-            return text.equals(link.comment()) ? all : then(all, () -> commented(place, text));
+            return text.equals(link.comment()) ? all : then(all, () -> writeComments(commit, text));
         }
 
         /** Runs the calls sequentially, because GitLab limits concurrent requests. */
@@ -163,22 +163,23 @@ public final class LinkedCommit extends RunFollower {
         }
 
         /** A cluster that starts again gets a new GitLab deployment. */
-        private CompletableFuture<Void> deployed(Place place, AppReport app, ClusterReport cluster) {
+        private CompletableFuture<Void> reportDeployment(Place commit, AppReport app, ClusterReport cluster) {
             long before = cluster.state() == DeployState.RUNNING ? 0 : cluster.deployment();
             String environment = app.app() + "/" + cluster.cluster();
-            return gitlab.deployed(link.project(), place, environment, cluster.state(), before)
-                    .thenAccept(id -> written.add(now -> now.with(each -> each.app()
-                                    .equals(app.app())
-                            ? each.with(one ->
-                                    one.cluster().equals(cluster.cluster()) ? one.told(cluster.state(), id) : one)
-                            : each)));
+            return gitlab.reportDeployment(link.project(), commit, environment, cluster.state(), before)
+                    .thenAccept(id -> written.add(
+                            current -> current.with(each -> each.app().equals(app.app())
+                                    ? each.with(one -> one.cluster().equals(cluster.cluster())
+                                            ? one.withReported(cluster.state(), id)
+                                            : one)
+                                    : each)));
         }
 
-        private CompletableFuture<Void> commented(Place place, String text) {
-            return Futures.all(place.requests().stream()
+        private CompletableFuture<Void> writeComments(Place commit, String text) {
+            return Futures.all(commit.requests().stream()
                             .map(request -> gitlab.comment(link.project(), request, CommentText.mark(link), text))
                             .toList())
-                    .thenAccept(done -> written.add(now -> now.commented(text)));
+                    .thenAccept(done -> written.add(current -> current.commented(text)));
         }
     }
 }

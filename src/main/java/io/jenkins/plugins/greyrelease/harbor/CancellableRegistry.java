@@ -25,18 +25,18 @@ import java.util.function.Supplier;
  * @param why supplies the reason for the cancellation; empty if not cancelled
  */
 record CancellableRegistry(Registry registry, Supplier<Optional<String>> why, Scheduler scheduler) implements Registry {
-    private static final Duration LOOK = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     /** The failure of a call that was skipped because of the cancellation. */
     static final class HaltedException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        HaltedException(String why) {
-            super(why);
+        HaltedException(String reason) {
+            super(reason);
         }
     }
 
-    private <T> CompletableFuture<T> unless(Supplier<CompletableFuture<T>> call) {
+    private <T> CompletableFuture<T> unlessCancelled(Supplier<CompletableFuture<T>> call) {
         return why.get()
                 .<CompletableFuture<T>>map(reason -> CompletableFuture.failedFuture(new HaltedException(reason)))
                 .orElseGet(call);
@@ -49,57 +49,57 @@ record CancellableRegistry(Registry registry, Supplier<Optional<String>> why, Sc
 
     @Override
     public CompletableFuture<Void> ping() {
-        return unless(registry::ping);
+        return unlessCancelled(registry::ping);
     }
 
     @Override
     public CompletableFuture<Optional<Descriptor>> resolve(String repository, String reference) {
-        return unless(() -> registry.resolve(repository, reference));
+        return unlessCancelled(() -> registry.resolve(repository, reference));
     }
 
     @Override
     public CompletableFuture<Optional<Stored>> stored(String repository, String reference) {
-        return unless(() -> registry.stored(repository, reference));
+        return unlessCancelled(() -> registry.stored(repository, reference));
     }
 
     @Override
     public CompletableFuture<Manifest> manifest(String repository, String reference) {
-        return unless(() -> registry.manifest(repository, reference));
+        return unlessCancelled(() -> registry.manifest(repository, reference));
     }
 
     @Override
     public CompletableFuture<Void> put(String repository, String reference, Manifest manifest) {
-        return unless(() -> registry.put(repository, reference, manifest));
+        return unlessCancelled(() -> registry.put(repository, reference, manifest));
     }
 
     @Override
     public CompletableFuture<Boolean> has(String repository, Digest blob) {
-        return unless(() -> registry.has(repository, blob));
+        return unlessCancelled(() -> registry.has(repository, blob));
     }
 
     @Override
     public BlobSource blob(String repository, Digest blob) {
         BlobSource source = registry.blob(repository, blob);
-        return from -> unless(() -> source.open(from).thenApply(Pieces::new));
+        return from -> unlessCancelled(() -> source.open(from).thenApply(Pieces::new));
     }
 
     @Override
     public CompletableFuture<Boolean> mount(String repository, Digest blob, String from) {
-        return unless(() -> registry.mount(repository, blob, from));
+        return unlessCancelled(() -> registry.mount(repository, blob, from));
     }
 
     @Override
     public CompletableFuture<Void> upload(
             String repository, Descriptor blob, BlobSource source, UploadListener listener) {
-        return unless(() -> {
-            AtomicBoolean begun = new AtomicBoolean();
+        return unlessCancelled(() -> {
+            AtomicBoolean started = new AtomicBoolean();
             CompletableFuture<Void> end = new CompletableFuture<>();
-            BlobSource noted = from -> {
-                begun.set(true);
+            BlobSource trackedSource = from -> {
+                started.set(true);
                 return source.open(from);
             };
-            Futures.pass(registry.upload(repository, blob, noted, listener), end);
-            waits(begun, end);
+            Futures.pass(registry.upload(repository, blob, trackedSource, listener), end);
+            pollWhileQueued(started, end);
             return end;
         });
     }
@@ -108,24 +108,24 @@ record CancellableRegistry(Registry registry, Supplier<Optional<String>> why, Sc
      * An upload may be queued behind others for a long time. Poll for cancellation, so that the caller does not have to
      * wait until the upload starts.
      */
-    private void waits(AtomicBoolean begun, CompletableFuture<Void> end) {
-        if (begun.get() || end.isDone()) {
+    private void pollWhileQueued(AtomicBoolean started, CompletableFuture<Void> end) {
+        if (started.get() || end.isDone()) {
             return;
         }
         why.get()
                 .ifPresentOrElse(
                         reason -> end.completeExceptionally(new HaltedException(reason)),
-                        () -> scheduler.after(LOOK, () -> waits(begun, end)));
+                        () -> scheduler.after(POLL_INTERVAL, () -> pollWhileQueued(started, end)));
     }
 
     @Override
     public CompletableFuture<List<String>> tags(String repository) {
-        return unless(() -> registry.tags(repository));
+        return unlessCancelled(() -> registry.tags(repository));
     }
 
     @Override
     public CompletableFuture<List<Referrer>> referrers(String repository, Digest subject) {
-        return unless(() -> registry.referrers(repository, subject));
+        return unlessCancelled(() -> registry.referrers(repository, subject));
     }
 
     private final class Pieces implements BlobReader {
@@ -136,8 +136,8 @@ record CancellableRegistry(Registry registry, Supplier<Optional<String>> why, Sc
         }
 
         @Override
-        public CompletableFuture<ByteBuffer> next(int most) {
-            return unless(() -> reader.next(most));
+        public CompletableFuture<ByteBuffer> next(int maxBytes) {
+            return unlessCancelled(() -> reader.next(maxBytes));
         }
 
         @Override

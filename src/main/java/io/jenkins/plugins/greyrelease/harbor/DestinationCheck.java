@@ -13,17 +13,17 @@ import java.util.concurrent.CompletableFuture;
  *
  * @param source a registry that has the same image
  */
-record DestinationCheck(Registry there, Registry source, SyncRequest request) {
+record DestinationCheck(Registry destination, Registry source, SyncRequest request) {
     /** A short description of each missing part; empty if nothing is missing. */
     CompletableFuture<List<String>> lacks() {
-        return ImageVerification.of(there, source, request.repository(), request.digest())
-                .thenCompose(proof -> {
-                    List<String> lacks = new ArrayList<>(proof.missing());
+        return ImageVerification.of(destination, source, request.repository(), request.digest())
+                .thenCompose(verification -> {
+                    List<String> lacks = new ArrayList<>(verification.missing());
                     if (!lacks.isEmpty()) {
                         return CompletableFuture.completedFuture(lacks);
                     }
-                    return signed().thenCompose(is -> {
-                        if (!is) {
+                    return signed().thenCompose(isSigned -> {
+                        if (!isSigned) {
                             lacks.add("a signature");
                         }
                         return Futures.inOrder(request.tags(), tag -> checkTag(tag, lacks))
@@ -37,18 +37,19 @@ record DestinationCheck(Registry there, Registry source, SyncRequest request) {
      * full check.
      */
     CompletableFuture<Boolean> arrived() {
-        return there.stored(request.repository(), request.digest().toString())
+        return destination
+                .stored(request.repository(), request.digest().toString())
                 .thenCompose(found -> found.isEmpty() ? CompletableFuture.completedFuture(false) : signed());
     }
 
     private CompletableFuture<Boolean> signed() {
         return request.signed()
-                ? SignatureSearch.of(there, request.repository(), request.digest())
+                ? SignatureSearch.of(destination, request.repository(), request.digest())
                 : CompletableFuture.completedFuture(true);
     }
 
     private CompletableFuture<Void> checkTag(String tag, List<String> lacks) {
-        return there.stored(request.repository(), tag).thenAccept(found -> {
+        return destination.stored(request.repository(), tag).thenAccept(found -> {
             if (found.map(Registry.Stored::digest)
                     .filter(request.digest()::equals)
                     .isEmpty()) {

@@ -33,9 +33,9 @@ import java.util.function.Supplier;
  * <p>Futures fail with {@link HttpFailure} and complete on the HTTP client's threads. Thread-safe.
  */
 public final class Harbor {
-    private static final int PAGE = 100;
-    private static final int MOST_PAGES = 100;
-    private static final String REPORTS = "application/vnd.security.vulnerability.report; version=1.1,"
+    private static final int PAGE_SIZE = 100;
+    private static final int MAX_PAGES = 100;
+    private static final String REPORT_MEDIA_TYPES = "application/vnd.security.vulnerability.report; version=1.1,"
             + " application/vnd.scanner.adapter.vuln.report.harbor+json; version=1.0";
     private static final ObjectMapper MAPPER = ApiClient.createDefaultObjectMapper();
 
@@ -71,7 +71,7 @@ public final class Harbor {
 
     /** All replication policies. */
     CompletableFuture<List<HarborPolicy>> policies() {
-        return pages("list replication policies", page -> c -> new ReplicationApi(c).listPolicies(page, PAGE))
+        return pages("list replication policies", page -> c -> new ReplicationApi(c).listPolicies(page, PAGE_SIZE))
                 .thenApply(all -> all.stream().map(HarborAnswers::policy).toList());
     }
 
@@ -80,7 +80,7 @@ public final class Harbor {
         ApiClient client = client("start replication policy '" + policy.name() + "'");
         StartReplication which = new StartReplication().policyId(policy.id());
         return call(client, c -> new ReplicationApi(c).startReplicationWithHttpInfo(which))
-                .thenApply(answer -> HarborAnswers.number(answer.getHeaders(), system()));
+                .thenApply(response -> HarborAnswers.number(response.getHeaders(), system()));
     }
 
     /** The progress that Harbor reports for an execution. */
@@ -94,32 +94,32 @@ public final class Harbor {
     CompletableFuture<Optional<String>> task(long execution, String repository) {
         return pages(
                         "list the tasks of replication execution " + execution,
-                        page -> c -> new ReplicationApi(c).listTasks(execution, page, PAGE))
+                        page -> c -> new ReplicationApi(c).listTasks(execution, page, PAGE_SIZE))
                 .thenApply(all -> HarborAnswers.task(all, repository));
     }
 
     /** The tags of an image. */
     CompletableFuture<List<String>> tags(String repository, String digest) {
-        String[] at = project(repository);
+        String[] parts = project(repository);
         return call(client("look for the tags of " + repository + "@" + digest), c -> new ArtifactApi(c)
-                        .getArtifact(at[0], at[1], digest, true, false, null))
+                        .getArtifact(parts[0], parts[1], digest, true, false, null))
                 .thenApply(HarborAnswers::tags);
     }
 
     /** The scan summary of an image; empty if the image was never scanned. */
     CompletableFuture<Optional<Scan>> scan(String repository, String digest) {
-        String[] at = project(repository);
+        String[] parts = project(repository);
         return call(client("look at the scan of " + repository + "@" + digest), c -> new ArtifactApi(c)
-                        .getArtifact(at[0], at[1], digest, false, true, REPORTS))
+                        .getArtifact(parts[0], parts[1], digest, false, true, REPORT_MEDIA_TYPES))
                 .thenApply(HarborAnswers::scan);
     }
 
     /** Starts a scan. Also succeeds if a scan is already in progress. */
-    CompletableFuture<Void> beginScan(String repository, String digest) {
-        String[] at = project(repository);
-        CompletableFuture<Void> begun = call(client("scan " + repository + "@" + digest), c -> new ArtifactApi(c)
-                .scanArtifact(at[0], at[1], digest));
-        return Futures.recover(begun, cause -> HttpFailure.is(cause, HttpFailure.Reason.CONFLICT), null);
+    CompletableFuture<Void> startScan(String repository, String digest) {
+        String[] parts = project(repository);
+        CompletableFuture<Void> started = call(client("scan " + repository + "@" + digest), c -> new ArtifactApi(c)
+                .scanArtifact(parts[0], parts[1], digest));
+        return Futures.recover(started, cause -> HttpFailure.is(cause, HttpFailure.Reason.CONFLICT), null);
     }
 
     /**
@@ -127,11 +127,11 @@ public final class Harbor {
      *
      * @param path relative to {@code /api/v2.0/}
      */
-    CompletableFuture<JsonNode> read(String doing, String path) {
-        HttpRequest.Builder request =
-                HttpRequest.newBuilder(url.resolve("/api/v2.0/" + path)).header("X-Accept-Vulnerabilities", REPORTS);
+    CompletableFuture<JsonNode> read(String action, String path) {
+        HttpRequest.Builder request = HttpRequest.newBuilder(url.resolve("/api/v2.0/" + path))
+                .header("X-Accept-Vulnerabilities", REPORT_MEDIA_TYPES);
         login.get().header().ifPresent(value -> request.header("Authorization", value));
-        return caller.send(doing, request.build()).thenApply(HttpAnswer::json);
+        return caller.send(action, request.build()).thenApply(HttpAnswer::json);
     }
 
     /**
@@ -146,22 +146,22 @@ public final class Harbor {
         };
     }
 
-    private <T> CompletableFuture<List<T>> pages(String doing, IntFunction<Call<List<T>>> read) {
-        return from(1, client(doing), read, new ArrayList<>());
+    private <T> CompletableFuture<List<T>> pages(String action, IntFunction<Call<List<T>>> read) {
+        return from(1, client(action), read, new ArrayList<>());
     }
 
     private <T> CompletableFuture<List<T>> from(
             int page, ApiClient client, IntFunction<Call<List<T>>> read, List<T> all) {
         return call(client, read.apply(page)).thenCompose(some -> {
             all.addAll(some);
-            return some.size() < PAGE || page == MOST_PAGES
+            return some.size() < PAGE_SIZE || page == MAX_PAGES
                     ? CompletableFuture.completedFuture(all)
                     : from(page + 1, client, read, all);
         });
     }
 
-    private ApiClient client(String doing) {
-        GeneratedTransport transport = new GeneratedTransport(caller, login, doing);
+    private ApiClient client(String action) {
+        GeneratedTransport transport = new GeneratedTransport(caller, login, action);
         return new ApiClient(null, MAPPER, url.resolve("/api/v2.0").toString()) {
             @Override
             public HttpClient getHttpClient() {
@@ -172,13 +172,13 @@ public final class Harbor {
 
     /** Converts the generated client's exception for an unreadable response to an {@link HttpFailure}. */
     private <T> CompletableFuture<T> call(ApiClient client, Call<T> call) {
-        CompletableFuture<T> answer;
+        CompletableFuture<T> response;
         try {
-            answer = call.from(client);
+            response = call.from(client);
         } catch (ApiException e) {
-            answer = CompletableFuture.failedFuture(e);
+            response = CompletableFuture.failedFuture(e);
         }
-        return answer.exceptionally(failure -> {
+        return response.exceptionally(failure -> {
             Throwable cause = Causes.of(failure);
             throw cause instanceof HttpFailure known ? known : HarborAnswers.unreadable(system());
         });

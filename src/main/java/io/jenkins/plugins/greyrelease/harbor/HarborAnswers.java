@@ -24,37 +24,40 @@ final class HarborAnswers {
 
     private HarborAnswers() {}
 
-    static HarborPolicy policy(ReplicationPolicy read) {
-        List<ReplicationFilter> filters = Optional.ofNullable(read.getFilters()).orElse(List.of());
+    static HarborPolicy policy(ReplicationPolicy model) {
+        List<ReplicationFilter> filters =
+                Optional.ofNullable(model.getFilters()).orElse(List.of());
         return new HarborPolicy(
-                number(read.getId()),
-                text(read.getName()),
-                Boolean.TRUE.equals(read.getEnabled()),
-                end(read.getSrcRegistry()),
-                end(read.getDestRegistry()),
-                text(read.getDestNamespace()),
-                Optional.ofNullable(read.getDestNamespaceReplaceCount()).orElse(-1),
+                number(model.getId()),
+                text(model.getName()),
+                Boolean.TRUE.equals(model.getEnabled()),
+                end(model.getSrcRegistry()),
+                end(model.getDestRegistry()),
+                text(model.getDestNamespace()),
+                Optional.ofNullable(model.getDestNamespaceReplaceCount()).orElse(-1),
                 filters.stream().map(HarborAnswers::filter).toList());
     }
 
-    private static Filter filter(ReplicationFilter read) {
-        String pattern = Objects.toString(read.getValue(), "");
-        return new Filter(text(read.getType()), pattern, "excludes".equals(read.getDecoration()));
+    private static Filter filter(ReplicationFilter model) {
+        String pattern = Objects.toString(model.getValue(), "");
+        return new Filter(text(model.getType()), pattern, "excludes".equals(model.getDecoration()));
     }
 
     /** Returns empty for the local Harbor (id 0), whose URL is not one that other systems use. */
-    private static Optional<String> end(ReplicationEnd read) {
-        return Optional.ofNullable(read).filter(end -> number(end.getId()) != 0).map(end -> text(end.getUrl()));
+    private static Optional<String> end(ReplicationEnd model) {
+        return Optional.ofNullable(model)
+                .filter(end -> number(end.getId()) != 0)
+                .map(end -> text(end.getUrl()));
     }
 
-    static SyncProgress progress(ReplicationExecution read) {
-        int ended = count(read.getSucceed()) + count(read.getFailed()) + count(read.getStopped());
-        return new SyncProgress(text(read.getStatus()), text(read.getStatusText()), ended, count(read.getTotal()));
+    static SyncProgress progress(ReplicationExecution model) {
+        int ended = count(model.getSucceed()) + count(model.getFailed()) + count(model.getStopped());
+        return new SyncProgress(text(model.getStatus()), text(model.getStatusText()), ended, count(model.getTotal()));
     }
 
     /** Tasks name their resource like {@code shop/cart [2 item(s) in total]}. */
-    static Optional<String> task(List<ReplicationTask> read, String repository) {
-        return read.stream()
+    static Optional<String> task(List<ReplicationTask> model, String repository) {
+        return model.stream()
                 .filter(task -> text(task.getSrcResource())
                         .replaceFirst("[ :@\\[].*", "")
                         .equals(repository))
@@ -62,8 +65,8 @@ final class HarborAnswers {
                 .findFirst();
     }
 
-    static List<String> tags(Artifact read) {
-        return Optional.ofNullable(read.getTags()).orElse(List.of()).stream()
+    static List<String> tags(Artifact model) {
+        return Optional.ofNullable(model.getTags()).orElse(List.of()).stream()
                 .map(tag -> text(tag.getName()))
                 .toList();
     }
@@ -72,9 +75,9 @@ final class HarborAnswers {
      * There is one report for each scanner or format. Returns an unfinished report if there is one, otherwise the
      * worst.
      */
-    static Optional<Scan> scan(Artifact read) {
+    static Optional<Scan> scan(Artifact model) {
         Map<String, ScanReport> reports =
-                Optional.ofNullable(read.getScanOverview()).orElse(Map.of());
+                Optional.ofNullable(model.getScanOverview()).orElse(Map.of());
         return new TreeMap<>(reports)
                 .values().stream()
                         .map(HarborAnswers::scan)
@@ -83,21 +86,21 @@ final class HarborAnswers {
 
     /** An unknown severity ranks above every severity except critical. */
     private static boolean worse(Scan one, Scan other) {
-        int difference = known(one).compareTo(known(other));
+        int difference = effectiveSeverity(one).compareTo(effectiveSeverity(other));
         return difference == 0 ? one.unknown() && !other.unknown() : difference > 0;
     }
 
-    private static Severity known(Scan scan) {
+    private static Severity effectiveSeverity(Scan scan) {
         Severity known = scan.severity().orElse(Severity.NONE);
         return scan.unknown() && known != Severity.CRITICAL ? Severity.HIGH : known;
     }
 
-    private static Scan scan(ScanReport read) {
-        Map<String, Integer> counts = Optional.ofNullable(read.getSummary())
+    private static Scan scan(ScanReport model) {
+        Map<String, Integer> counts = Optional.ofNullable(model.getSummary())
                 .map(summary -> summary.getSummary())
                 .orElse(Map.of());
-        int percent = Optional.ofNullable(read.getCompletePercent()).orElse(100);
-        return new Scan(text(read.getScanStatus()), percent, Severity.of(text(read.getSeverity())), counts);
+        int percent = Optional.ofNullable(model.getCompletePercent()).orElse(100);
+        return new Scan(text(model.getScanStatus()), percent, Severity.of(text(model.getSeverity())), counts);
     }
 
     /**
@@ -133,15 +136,15 @@ final class HarborAnswers {
                 "is this a Harbor, and not a proxy's page?");
     }
 
-    private static String text(String read) {
-        return read == null ? "" : read;
+    private static String text(String model) {
+        return model == null ? "" : model;
     }
 
-    private static long number(Long read) {
-        return read == null ? 0 : read;
+    private static long number(Long model) {
+        return model == null ? 0 : model;
     }
 
-    private static int count(Integer read) {
-        return read == null ? 0 : read;
+    private static int count(Integer model) {
+        return model == null ? 0 : model;
     }
 }

@@ -71,13 +71,13 @@ public record HarborPolicy(
      * @param repository including its project
      * @param tags the tags of the image; for an untagged image, Harbor matches tag patterns against the empty string
      */
-    boolean brings(String repository, List<String> tags) {
+    boolean replicates(String repository, List<String> tags) {
         return enabled
                 && target(repository).equals(repository)
-                && filters.stream().allMatch(f -> lets(f, repository, tags));
+                && filters.stream().allMatch(f -> accepts(f, repository, tags));
     }
 
-    private static boolean lets(Filter filter, String repository, List<String> tags) {
+    private static boolean accepts(Filter filter, String repository, List<String> tags) {
         return switch (filter.type()) {
             case "name" -> filter.pattern().isEmpty() || filter.passes(repository);
             case "tag" ->
@@ -112,9 +112,9 @@ public record HarborPolicy(
         try {
             URI uri = URI.create(url.strip());
             String scheme = String.valueOf(uri.getScheme()).toLowerCase(Locale.ROOT);
-            int usual = scheme.equals("http") ? 80 : 443;
+            int defaultPort = scheme.equals("http") ? 80 : 443;
             String host = String.valueOf(uri.getHost()).toLowerCase(Locale.ROOT);
-            return scheme + "://" + host + ":" + (uri.getPort() < 0 ? usual : uri.getPort());
+            return scheme + "://" + host + ":" + (uri.getPort() < 0 ? defaultPort : uri.getPort());
         } catch (IllegalArgumentException e) {
             return url;
         }

@@ -27,7 +27,7 @@ public final class ImageSync {
     private final SyncRequest request;
     private final CopyPlan plan;
     private final Map<String, RegistryEndpoint> sites;
-    private final Surroundings around;
+    private final Surroundings context;
     private final List<LinkSync> deliveries = new ArrayList<>();
     private final TreeSet<String> busy = new TreeSet<>();
     private Duration deadline = Duration.ZERO;
@@ -42,48 +42,48 @@ public final class ImageSync {
     public record Surroundings(Scheduler scheduler, Ids ids, Consumer<String> log) {}
 
     /** @param sites the source and all destinations of the plan, by name */
-    public ImageSync(SyncRequest request, CopyPlan plan, Map<String, RegistryEndpoint> sites, Surroundings around) {
+    public ImageSync(SyncRequest request, CopyPlan plan, Map<String, RegistryEndpoint> sites, Surroundings context) {
         this.request = request;
         this.plan = plan;
         this.sites = new TreeMap<>(sites);
-        this.around = around;
+        this.context = context;
     }
 
     /** Runs the sync. A failed destination blocks only the destinations that copy from it. The future never fails. */
     public CompletableFuture<List<CopyOutcome<SyncedImage>>> run() {
-        deadline = around.scheduler().elapsed().plus(request.limit());
-        plan.links().forEach(link -> around.log()
+        deadline = context.scheduler().elapsed().plus(request.limit());
+        plan.links().forEach(link -> context.log()
                 .accept("[" + link.to() + "] " + request.image() + " comes from registry " + link.from()));
         return new CopyPlanRunner<>(plan, PARALLEL, this::deliver).run();
     }
 
     private CompletableFuture<SyncedImage> deliver(Link link) {
-        Consumer<String> log = line -> around.log().accept("[" + link.to() + "] " + line);
+        Consumer<String> log = line -> context.log().accept("[" + link.to() + "] " + line);
         LinkSync delivery = new LinkSync(
                 request,
                 sites.get(link.from()),
                 sites.get(link.to()),
-                new LinkSync.Surroundings(around.scheduler(), around.ids(), log, deadline, this::halted));
+                new LinkSync.Surroundings(context.scheduler(), context.ids(), log, deadline, this::stopReason));
         synchronized (this) {
             deliveries.add(delivery);
             busy.add(link.to());
         }
-        return delivery.run().whenComplete((brought, failure) -> {
+        return delivery.run().whenComplete((synced, failure) -> {
             synchronized (this) {
                 busy.remove(link.to());
             }
             if (failure == null) {
-                log.accept("registry " + link.to() + " has " + request.image() + ": " + brought.how());
+                log.accept("registry " + link.to() + " has " + request.image() + ": " + synced.how());
             }
         });
     }
 
     /** The reason to stop; empty while the sync may continue. */
-    private synchronized Optional<String> halted() {
+    private synchronized Optional<String> stopReason() {
         if (stoppedBy != null) {
             return Optional.of("stopped by " + stoppedBy);
         }
-        return around.scheduler().elapsed().compareTo(deadline) < 0
+        return context.scheduler().elapsed().compareTo(deadline) < 0
                 ? Optional.empty()
                 : Optional.of(
                         "the time that 'timeout' gives is up; what has arrived stays, running it again goes on from"

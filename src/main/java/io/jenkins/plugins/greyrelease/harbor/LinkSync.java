@@ -21,17 +21,17 @@ import java.util.function.Supplier;
  * <p>Threads: runs on the scheduler and never blocks.
  */
 final class LinkSync {
-    private static final int BLOBS_AT_ONCE = 3;
-    private static final Duration BETWEEN_LINES = Duration.ofSeconds(10);
-    private static final Duration WITHOUT_NEWS = Duration.ofMinutes(5);
+    private static final int MAX_PARALLEL_BLOBS = 3;
+    private static final Duration LOG_INTERVAL = Duration.ofSeconds(10);
+    private static final Duration STALLED_LOG_INTERVAL = Duration.ofMinutes(5);
 
     private final SyncRequest request;
     private final RegistryEndpoint from;
     private final RegistryEndpoint to;
-    private final Surroundings around;
+    private final Surroundings context;
     private final Registry there;
-    private final DestinationCheck inspection;
-    private final Duration begun;
+    private final DestinationCheck destinationCheck;
+    private final Duration startedAt;
     private Duration lastLine;
     private long lastBytes = -1;
     private volatile Runnable halt = () -> {};
@@ -56,20 +56,20 @@ final class LinkSync {
     static final class UndeliveredException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        UndeliveredException(String why) {
-            super(why);
+        UndeliveredException(String reason) {
+            super(reason);
         }
     }
 
-    LinkSync(SyncRequest request, RegistryEndpoint from, RegistryEndpoint to, Surroundings around) {
+    LinkSync(SyncRequest request, RegistryEndpoint from, RegistryEndpoint to, Surroundings context) {
         this.request = request;
         this.from = from;
         this.to = to;
-        this.around = around;
+        this.context = context;
         this.there = to.registry();
-        this.inspection = new DestinationCheck(there, from.registry(), request);
-        this.begun = around.scheduler().elapsed();
-        this.lastLine = begun;
+        this.destinationCheck = new DestinationCheck(there, from.registry(), request);
+        this.startedAt = context.scheduler().elapsed();
+        this.lastLine = startedAt;
     }
 
     /** Starts no new work. */
@@ -79,35 +79,36 @@ final class LinkSync {
 
     /** @return fails with a human-readable message */
     CompletableFuture<SyncedImage> run() {
-        return inspection
+        return destinationCheck
                 .lacks()
                 .thenCompose(lacks -> {
                     if (lacks.isEmpty()) {
                         return CompletableFuture.completedFuture(new SyncedImage("was there already"));
                     }
-                    return bring().thenCompose(
-                                    brought -> inspection.lacks().thenApply(still -> proven(brought, still)));
+                    return transfer()
+                            .thenCompose(synced ->
+                                    destinationCheck.lacks().thenApply(still -> requireComplete(synced, still)));
                 })
-                .thenCompose(this::scanned);
+                .thenCompose(this::checkScan);
     }
 
-    private SyncedImage proven(SyncedImage brought, List<String> lacks) {
+    private SyncedImage requireComplete(SyncedImage synced, List<String> lacks) {
         if (!lacks.isEmpty()) {
             throw new UndeliveredException("registry " + to.name() + " lacks " + String.join(", ", lacks) + " of "
-                    + request.image() + " all the same (" + brought.how() + ")");
+                    + request.image() + " all the same (" + synced.how() + ")");
         }
-        return brought;
+        return synced;
     }
 
     /** @throws UndeliveredException if the sync was stopped or has timed out */
-    private void goOn() {
-        around.halted().get().ifPresent(why -> {
-            throw new UndeliveredException(why);
+    private void throwIfStopped() {
+        context.halted().get().ifPresent(reason -> {
+            throw new UndeliveredException(reason);
         });
     }
 
-    private CompletableFuture<SyncedImage> bring() {
-        goOn();
+    private CompletableFuture<SyncedImage> transfer() {
+        throwIfStopped();
         if (request.via() == SyncRequest.Via.COPY) {
             return copy();
         }
@@ -119,10 +120,10 @@ final class LinkSync {
                     if (request.via() == SyncRequest.Via.REPLICATION) {
                         throw new UndeliveredException(
                                 "no replication policy brings " + request.image() + " from registry "
-                                        + from.name() + " to " + to.name() + ": " + search.why()
+                                        + from.name() + " to " + to.name() + ": " + search.reason()
                                         + "; add one in Harbor, or use via: 'copy'");
                     }
-                    around.log().accept("no replication policy serves, so it is copied: " + search.why());
+                    context.log().accept("no replication policy serves, so it is copied: " + search.reason());
                     return copy();
                 });
     }
@@ -140,38 +141,38 @@ final class LinkSync {
     }
 
     private CompletableFuture<SyncedImage> replicate(SyncRoute route) {
-        return TransferProbe.of(from.registry(), there, request, around.scheduler())
-                .thenCompose(arriving -> {
+        return TransferProbe.of(from.registry(), there, request, context.scheduler())
+                .thenCompose(probe -> {
                     Replication replication = new Replication(
-                            route, request.repository(), () -> isThere(arriving), around.log(), around.ids());
+                            route, request.repository(), () -> hasArrived(probe), context.log(), context.ids());
                     halt = replication::stop;
-                    goOn();
-                    return replication.bring(around.left()).thenCompose(end -> replicated(end, arriving));
+                    throwIfStopped();
+                    return replication.run(context.left()).thenCompose(end -> replicated(end, probe));
                 });
     }
 
-    private CompletableFuture<SyncedImage> replicated(Replication.End end, TransferProbe arriving) {
+    private CompletableFuture<SyncedImage> replicated(Replication.End end, TransferProbe probe) {
         if (end instanceof Replication.End.Arrived arrived) {
             String doubt = arrived.note().isEmpty() ? "" : "; it is there, though " + arrived.note();
-            return arriving.look().thenApply(all -> new SyncedImage("replicated " + all + doubt));
+            return probe.poll().thenApply(all -> new SyncedImage("replicated " + all + doubt));
         }
-        String why = ((Replication.End.Missing) end).why();
+        String reason = ((Replication.End.Missing) end).reason();
         if (request.via() == SyncRequest.Via.REPLICATION
-                || around.halted().get().isPresent()
-                || around.left().isZero()) {
-            throw new UndeliveredException(why);
+                || context.halted().get().isPresent()
+                || context.left().isZero()) {
+            throw new UndeliveredException(reason);
         }
-        around.log().accept(why + "; so it is copied");
+        context.log().accept(reason + "; so it is copied");
         return copy();
     }
 
     /** The condition that ends the wait for a replication. The full check follows afterwards. */
-    private CompletableFuture<Boolean> isThere(TransferProbe arriving) {
-        return inspection
+    private CompletableFuture<Boolean> hasArrived(TransferProbe probe) {
+        return destinationCheck
                 .arrived()
-                .thenCompose(is -> is
+                .thenCompose(hasArrived -> hasArrived
                         ? CompletableFuture.completedFuture(true)
-                        : arriving.look().thenApply(how -> {
+                        : probe.poll().thenApply(how -> {
                             progress(how);
                             return false;
                         }));
@@ -180,33 +181,33 @@ final class LinkSync {
     private CompletableFuture<SyncedImage> copy() {
         CopyTask task =
                 new CopyTask(request.repository(), request.digest(), request.tags(), List.of(), request.signed());
-        Registry source = new CancellableRegistry(from.registry(), around.halted(), around.scheduler());
-        Registry destination = new CancellableRegistry(there, around.halted(), around.scheduler());
-        return new ImageCopy(source, destination, around.scheduler(), BLOBS_AT_ONCE)
+        Registry source = new CancellableRegistry(from.registry(), context.halted(), context.scheduler());
+        Registry destination = new CancellableRegistry(there, context.halted(), context.scheduler());
+        return new ImageCopy(source, destination, context.scheduler(), MAX_PARALLEL_BLOBS)
                 .copy(task, this::progress)
-                .thenApply(copied -> new SyncedImage(words(copied)));
+                .thenApply(copied -> new SyncedImage(describe(copied)));
     }
 
     private synchronized void progress(CopyProgress progress) {
-        Duration now = around.scheduler().elapsed();
-        Duration pause = progress.bytes() == lastBytes ? WITHOUT_NEWS : BETWEEN_LINES;
+        Duration now = context.scheduler().elapsed();
+        Duration pause = progress.bytes() == lastBytes ? STALLED_LOG_INTERVAL : LOG_INTERVAL;
         if (now.minus(lastLine).compareTo(pause) >= 0) {
             lastLine = now;
             lastBytes = progress.bytes();
-            around.log().accept(progress.toString());
+            context.log().accept(progress.toString());
         }
     }
 
-    private String words(CopyResult copied) {
+    private String describe(CopyResult copied) {
         CopyProgress all = new CopyProgress(
-                copied.bytes(), copied.bytes(), around.scheduler().elapsed().minus(begun));
+                copied.bytes(), copied.bytes(), context.scheduler().elapsed().minus(startedAt));
         return "copied " + all + ": " + copied.sent() + " blobs sent, " + copied.mounted() + " mounted, "
                 + copied.present() + " there already";
     }
 
-    private CompletableFuture<SyncedImage> scanned(SyncedImage brought) {
+    private CompletableFuture<SyncedImage> checkScan(SyncedImage synced) {
         if (request.worst().isEmpty()) {
-            return CompletableFuture.completedFuture(brought);
+            return CompletableFuture.completedFuture(synced);
         }
         if (to.harbor().isEmpty()) {
             throw new UndeliveredException("registry " + to.name() + " cannot be asked for a scan");
@@ -216,16 +217,16 @@ final class LinkSync {
                 request.repository(),
                 request.digest().toString(),
                 request.worst().get(),
-                around.ids());
+                context.ids());
         halt = gate::stop;
-        goOn();
-        around.log().accept("waits for the scan at registry " + to.name());
-        return gate.check(around.left()).thenApply(verdict -> {
+        throwIfStopped();
+        context.log().accept("waits for the scan at registry " + to.name());
+        return gate.check(context.left()).thenApply(verdict -> {
             if (verdict instanceof ScanGate.Verdict.Refused refused) {
                 throw new UndeliveredException(
-                        request.image() + " is at registry " + to.name() + ", but " + refused.why());
+                        request.image() + " is at registry " + to.name() + ", but " + refused.reason());
             }
-            return new SyncedImage(brought.how() + "; " + ((ScanGate.Verdict.Passed) verdict).found());
+            return new SyncedImage(synced.how() + "; " + ((ScanGate.Verdict.Passed) verdict).found());
         });
     }
 }

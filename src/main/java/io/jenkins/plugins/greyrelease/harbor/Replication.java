@@ -16,26 +16,26 @@ import java.util.function.Supplier;
  * Starts one Harbor replication and polls it until it ends. Harbor's status is logged but not trusted: only the
  * presence of the image counts, and each poll checks that at the destination.
  *
- * <p>Polls every 1 to 15 seconds and holds no thread in between. Threads: runs on the scheduler; {@link #bring} is
+ * <p>Polls every 1 to 15 seconds and holds no thread in between. Threads: runs on the scheduler; {@link #run} is
  * called once, {@link #stop} from any thread.
  */
 public final class Replication {
-    private static final Duration SOONEST = Duration.ofSeconds(2);
-    private static final Duration LATEST = Duration.ofSeconds(15);
+    private static final Duration MIN_POLL_INTERVAL = Duration.ofSeconds(2);
+    private static final Duration MAX_POLL_INTERVAL = Duration.ofSeconds(15);
 
     /** The number of further checks for the image after Harbor has reported the end of the execution. */
-    private static final int LOOKS_AFTER_THE_END = 4;
+    private static final int MAX_POLLS_AFTER_END = 4;
 
     private final SyncRoute route;
     private final String repository;
-    private final Supplier<CompletableFuture<Boolean>> there;
+    private final Supplier<CompletableFuture<Boolean>> hasImage;
     private final Consumer<String> log;
     private final Scheduler scheduler;
     private final Backoff backoff;
     private final CompletableFuture<End> end = new CompletableFuture<>();
     private Duration deadline;
-    private String said = "";
-    private int looksAfterTheEnd;
+    private String lastStatus = "";
+    private int pollsAfterEnd;
     private volatile boolean stopped;
 
     /** The outcome of a replication. */
@@ -52,28 +52,28 @@ public final class Replication {
          *
          * @param why Harbor's status, and what the user can do
          */
-        record Missing(String why) implements End {}
+        record Missing(String reason) implements End {}
     }
 
     /**
      * @param route has the policy to start
      * @param repository including its project
-     * @param there checks whether the destination has the image
+     * @param hasImage checks whether the destination has the image
      * @param log receives human-readable lines
      * @param ids the source of randomness for backoff jitter
      */
     public Replication(
             SyncRoute route,
             String repository,
-            Supplier<CompletableFuture<Boolean>> there,
+            Supplier<CompletableFuture<Boolean>> hasImage,
             Consumer<String> log,
             Ids ids) {
         this.route = route;
         this.repository = repository;
-        this.there = there;
+        this.hasImage = hasImage;
         this.log = log;
-        this.scheduler = route.keeper().scheduler();
-        this.backoff = new Backoff(ids, SOONEST, LATEST);
+        this.scheduler = route.owner().scheduler();
+        this.backoff = new Backoff(ids, MIN_POLL_INTERVAL, MAX_POLL_INTERVAL);
     }
 
     /**
@@ -82,20 +82,20 @@ public final class Replication {
      * @param limit the timeout
      * @return fails only because of a bug
      */
-    public CompletableFuture<End> bring(Duration limit) {
+    public CompletableFuture<End> run(Duration limit) {
         deadline = scheduler.elapsed().plus(limit);
         start();
         return end;
     }
 
     private void start() {
-        route.keeper().start(route.policy()).whenComplete((execution, failure) -> {
+        route.owner().start(route.policy()).whenComplete((execution, failure) -> {
             if (failure == null) {
-                log.accept(route.keeper().system() + " started replication policy '"
+                log.accept(route.owner().system() + " started replication policy '"
                         + route.policy().name() + "', execution " + execution);
-                later(execution);
+                schedulePoll(execution);
             } else {
-                missing(Causes.words(failure));
+                missing(Causes.describe(failure));
             }
         });
     }
@@ -105,20 +105,20 @@ public final class Replication {
         stopped = true;
     }
 
-    private void later(long execution) {
-        scheduler.after(backoff.next(), () -> look(execution));
+    private void schedulePoll(long execution) {
+        scheduler.after(backoff.next(), () -> poll(execution));
     }
 
-    private void look(long execution) {
+    private void poll(long execution) {
         if (stopped) {
             missing("it is not followed any more; Harbor goes on with it");
             return;
         }
-        unlessThere(execution, failure -> {
-            if (looksAfterTheEnd > 0) {
-                again(execution, failure);
+        unlessArrived(execution, failure -> {
+            if (pollsAfterEnd > 0) {
+                pollAfterEnd(execution, failure);
             } else {
-                ask(execution);
+                readExecution(execution);
             }
         });
     }
@@ -132,7 +132,7 @@ public final class Replication {
 
     /** The other execution may have replicated the image, or may have started before the image was pushed. */
     private void startAgain(long skipped) {
-        unlessThere(skipped, failure -> {
+        unlessArrived(skipped, failure -> {
             if (stopped || scheduler.elapsed().compareTo(deadline) >= 0) {
                 missing("the time is up; another execution of the policy is still under way");
             } else {
@@ -141,26 +141,26 @@ public final class Replication {
         });
     }
 
-    private void ask(long execution) {
-        Harbor harbor = route.keeper();
+    private void readExecution(long execution) {
+        Harbor harbor = route.owner();
         harbor.progress(execution)
                 .thenCombine(
                         harbor.task(execution, repository),
                         (progress, task) -> new Said(progress.skipped(), ended(progress, task)))
-                .whenComplete((says, failure) -> {
-                    if (failure == null && says.skipped()) {
+                .whenComplete((status, failure) -> {
+                    if (failure == null && status.skipped()) {
                         scheduler.after(backoff.next(), () -> startAgain(execution));
                         return;
                     }
-                    if (failure != null && passing(failure)) {
-                        tell(Causes.words(failure));
+                    if (failure != null && isTransient(failure)) {
+                        logIfChanged(Causes.describe(failure));
                     } else if (failure != null) {
-                        said = HttpFailure.is(failure, Reason.NOT_FOUND)
+                        lastStatus = HttpFailure.is(failure, Reason.NOT_FOUND)
                                 ? "execution " + execution + " is gone, its policy was deleted meanwhile"
-                                : Causes.words(failure);
-                        looksAfterTheEnd = 1;
-                    } else if (says.ended()) {
-                        looksAfterTheEnd = 1;
+                                : Causes.describe(failure);
+                        pollsAfterEnd = 1;
+                    } else if (status.ended()) {
+                        pollsAfterEnd = 1;
                     }
                     next(execution);
                 });
@@ -168,34 +168,34 @@ public final class Replication {
 
     /** The task for this repository may have ended while the execution continues with other repositories. */
     private boolean ended(SyncProgress progress, Optional<String> task) {
-        tell("execution says " + progress);
+        logIfChanged("execution says " + progress);
         boolean over = task.filter(is ->
                         new SyncProgress(is, "", 0, 0).ended() && !is.equals("Pending") && !is.equals("Initialized"))
                 .isPresent();
         if (over && !progress.ended()) {
-            tell("its task for " + repository + " says " + task.get());
+            logIfChanged("its task for " + repository + " says " + task.get());
         }
         return progress.ended() || over;
     }
 
-    private void again(long execution, Throwable failure) {
-        if (looksAfterTheEnd++ < LOOKS_AFTER_THE_END) {
+    private void pollAfterEnd(long execution, Throwable failure) {
+        if (pollsAfterEnd++ < MAX_POLLS_AFTER_END) {
             next(execution);
         } else {
-            missing(failure == null ? "it is not there all the same" : Causes.words(failure));
+            missing(failure == null ? "it is not there all the same" : Causes.describe(failure));
         }
     }
 
     private void next(long execution) {
         if (scheduler.elapsed().compareTo(deadline) < 0) {
-            later(execution);
+            schedulePoll(execution);
         } else {
-            unlessThere(execution, failure -> missing("the time is up; Harbor goes on with it, if it does"));
+            unlessArrived(execution, failure -> missing("the time is up; Harbor goes on with it, if it does"));
         }
     }
 
-    private void unlessThere(long execution, Consumer<Throwable> otherwise) {
-        there.get().whenComplete((is, failure) -> {
+    private void unlessArrived(long execution, Consumer<Throwable> otherwise) {
+        hasImage.get().whenComplete((is, failure) -> {
             if (failure == null && is) {
                 arrived(execution);
             } else {
@@ -206,28 +206,29 @@ public final class Replication {
 
     /** Includes the execution's current status in the result only if it is not a success. */
     private void arrived(long execution) {
-        route.keeper().progress(execution).whenComplete((progress, failure) -> {
-            String says = failure == null ? "its execution says " + progress : Causes.words(failure);
+        route.owner().progress(execution).whenComplete((progress, failure) -> {
+            String status = failure == null ? "its execution says " + progress : Causes.describe(failure);
             boolean agrees = failure == null && progress.status().equals("Succeed");
-            end.complete(new End.Arrived(agrees ? "" : says));
+            end.complete(new End.Arrived(agrees ? "" : status));
         });
     }
 
-    private void missing(String why) {
+    private void missing(String reason) {
         String by = "replication policy '" + route.policy().name() + "' of "
-                + route.keeper().system();
-        end.complete(new End.Missing(by + " did not bring it: " + (said.isEmpty() ? "" : said + "; ") + why));
+                + route.owner().system();
+        end.complete(
+                new End.Missing(by + " did not bring it: " + (lastStatus.isEmpty() ? "" : lastStatus + "; ") + reason));
     }
 
     /** Logs a message unless it repeats the previous message. */
-    private void tell(String what) {
-        if (!what.equals(said)) {
-            said = what;
-            log.accept(what);
+    private void logIfChanged(String message) {
+        if (!message.equals(lastStatus)) {
+            lastStatus = message;
+            log.accept(message);
         }
     }
 
-    private static boolean passing(Throwable failure) {
+    private static boolean isTransient(Throwable failure) {
         return Causes.of(failure) instanceof HttpFailure known && known.passing();
     }
 }

@@ -15,15 +15,17 @@ import java.util.concurrent.CompletableFuture;
 /** Reads the details of an image's scan that Harbor's summary omits. Thread-safe. */
 record ScanDetails(Harbor harbor, String repository, String digest) {
     /** Whether the scan of any image of an index is running or queued. The summary does not show this. */
-    CompletableFuture<Boolean> underWay() {
-        return harbor.read("look at the platforms of " + shown(), artifact()).thenCompose(list -> {
-            var scans = Json.elements(list.path("references"))
-                    .map(each ->
-                            harbor.scan(repository, each.path("child_digest").asText()))
-                    .toList();
-            return Futures.all(scans)
-                    .thenApply(all -> all.stream().flatMap(Optional::stream).anyMatch(Scan::running));
-        });
+    CompletableFuture<Boolean> inProgress() {
+        return harbor.read("look at the platforms of " + imageName(), artifact())
+                .thenCompose(list -> {
+                    var scans = Json.elements(list.path("references"))
+                            .map(each -> harbor.scan(
+                                    repository, each.path("child_digest").asText()))
+                            .toList();
+                    return Futures.all(scans)
+                            .thenApply(all ->
+                                    all.stream().flatMap(Optional::stream).anyMatch(Scan::running));
+                });
     }
 
     /**
@@ -35,7 +37,7 @@ record ScanDetails(Harbor harbor, String repository, String digest) {
                 .thenCompose(allowed -> allowed.isEmpty()
                         ? CompletableFuture.completedFuture(scan)
                         : harbor.read(
-                                        "list the vulnerabilities of " + shown(),
+                                        "list the vulnerabilities of " + imageName(),
                                         artifact() + "/additions/vulnerabilities")
                                 .thenApply(reports -> without(scan, reports, allowed)));
     }
@@ -45,11 +47,11 @@ record ScanDetails(Harbor harbor, String repository, String digest) {
         Instant now = harbor.scheduler().now();
         return harbor.read("read the CVE allowlist of project " + project, "projects/" + project)
                 .thenCompose(read -> {
-                    boolean common = read.path("metadata")
+                    boolean usesSystemAllowlist = read.path("metadata")
                             .path("reuse_sys_cve_allowlist")
                             .asText()
                             .equals("true");
-                    return common
+                    return usesSystemAllowlist
                             ? harbor.read("read the CVE allowlist of all projects", "system/CVEAllowlist")
                             : CompletableFuture.completedFuture(read.path("cve_allowlist"));
                 })
@@ -95,7 +97,7 @@ record ScanDetails(Harbor harbor, String repository, String digest) {
         return HarborArtifacts.path(repository, digest);
     }
 
-    private String shown() {
+    private String imageName() {
         return repository + "@" + digest;
     }
 }

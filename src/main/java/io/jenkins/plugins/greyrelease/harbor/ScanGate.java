@@ -16,22 +16,22 @@ import java.util.concurrent.CompletableFuture;
  * called once, {@link #stop} from any thread.
  */
 public final class ScanGate {
-    private static final Duration SOONEST = Duration.ofSeconds(2);
-    private static final Duration LATEST = Duration.ofSeconds(15);
+    private static final Duration MIN_POLL_INTERVAL = Duration.ofSeconds(2);
+    private static final Duration MAX_POLL_INTERVAL = Duration.ofSeconds(15);
 
     /** The maximum number of scans to start. */
-    private static final int SCANS = 2;
+    private static final int MAX_SCANS = 2;
 
     private final Harbor harbor;
     private final String repository;
     private final String digest;
     private final ScanDetails details;
-    private final Severity worst;
+    private final Severity maxSeverity;
     private final Scheduler scheduler;
     private final Backoff backoff;
     private final CompletableFuture<Verdict> verdict = new CompletableFuture<>();
     private Duration deadline;
-    private int begun;
+    private int scansStarted;
     private volatile boolean stopped;
 
     /** The outcome of the gate. */
@@ -43,22 +43,22 @@ public final class ScanGate {
          * A finding exceeds the allowed severity, or there is no reliable result; {@code why} is a human-readable
          * reason.
          */
-        record Refused(String why) implements Verdict {}
+        record Refused(String reason) implements Verdict {}
     }
 
     /**
      * @param repository including its project
-     * @param worst the highest allowed severity
+     * @param maxSeverity the highest allowed severity
      * @param ids the source of randomness for backoff jitter
      */
-    public ScanGate(Harbor harbor, String repository, String digest, Severity worst, Ids ids) {
+    public ScanGate(Harbor harbor, String repository, String digest, Severity maxSeverity, Ids ids) {
         this.harbor = harbor;
         this.repository = repository;
         this.digest = digest;
         this.details = new ScanDetails(harbor, repository, digest);
-        this.worst = worst;
+        this.maxSeverity = maxSeverity;
         this.scheduler = harbor.scheduler();
-        this.backoff = new Backoff(ids, SOONEST, LATEST);
+        this.backoff = new Backoff(ids, MIN_POLL_INTERVAL, MAX_POLL_INTERVAL);
     }
 
     /**
@@ -69,7 +69,7 @@ public final class ScanGate {
      */
     public CompletableFuture<Verdict> check(Duration limit) {
         deadline = scheduler.elapsed().plus(limit);
-        look();
+        poll();
         return verdict;
     }
 
@@ -78,55 +78,55 @@ public final class ScanGate {
         stopped = true;
     }
 
-    private void look() {
+    private void poll() {
         Futures.onSuccess(harbor.scan(repository, digest), verdict, scan -> {
             if (scan.filter(Scan::done).isPresent()) {
-                judge(scan.get());
+                evaluate(scan.get());
             } else if (stopped || scheduler.elapsed().compareTo(deadline) >= 0) {
                 String is = scan.map(known -> "says " + known.end()).orElse("has not begun");
-                refuse((stopped ? "nobody waits for its scan any more" : "the time is up") + ", its scan " + is);
+                reject((stopped ? "nobody waits for its scan any more" : "the time is up") + ", its scan " + is);
             } else if (scan.filter(Scan::running).isPresent()) {
-                later();
+                schedulePoll();
             } else if (scan.filter(Scan::partial).isPresent()) {
                 finish(scan);
             } else {
-                begin(scan);
+                startScan(scan);
             }
         });
     }
 
     /** Handles a partly scanned index: the scans of the remaining images are either queued or have failed. */
     private void finish(Optional<Scan> before) {
-        Futures.onSuccess(details.underWay(), verdict, is -> {
+        Futures.onSuccess(details.inProgress(), verdict, is -> {
             if (is) {
-                later();
+                schedulePoll();
             } else {
-                begin(before);
+                startScan(before);
             }
         });
     }
 
-    private void begin(Optional<Scan> before) {
-        if (begun == SCANS) {
-            refuse("its scan ended " + before.map(Scan::end).orElse("without a report")
+    private void startScan(Optional<Scan> before) {
+        if (scansStarted == MAX_SCANS) {
+            reject("its scan ended " + before.map(Scan::end).orElse("without a report")
                     + ", twice; see the log of the scan in Harbor");
             return;
         }
-        begun++;
-        Futures.onSuccess(harbor.beginScan(repository, digest), verdict, done -> later());
+        scansStarted++;
+        Futures.onSuccess(harbor.startScan(repository, digest), verdict, done -> schedulePoll());
     }
 
-    private void later() {
-        scheduler.after(backoff.next(), this::look);
+    private void schedulePoll() {
+        scheduler.after(backoff.next(), this::poll);
     }
 
-    private void refuse(String why) {
-        verdict.complete(new Verdict.Refused(why));
+    private void reject(String reason) {
+        verdict.complete(new Verdict.Refused(reason));
     }
 
     /** If the scan does not pass, evaluates it again without the vulnerabilities on the project's allowlist. */
-    private void judge(Scan scan) {
-        Verdict first = judged(scan);
+    private void evaluate(Scan scan) {
+        Verdict first = verdictOf(scan);
         if (first instanceof Verdict.Passed) {
             verdict.complete(first);
             return;
@@ -134,21 +134,21 @@ public final class ScanGate {
         details.withoutAllowed(scan)
                 .whenComplete((rest, failure) -> verdict.complete(
                         failure == null
-                                ? judged(rest)
-                                : new Verdict.Refused(((Verdict.Refused) first).why()
-                                        + "; what the project allows was not left out: " + Causes.words(failure))));
+                                ? verdictOf(rest)
+                                : new Verdict.Refused(((Verdict.Refused) first).reason()
+                                        + "; what the project allows was not left out: " + Causes.describe(failure))));
     }
 
-    private Verdict judged(Scan scan) {
+    private Verdict verdictOf(Scan scan) {
         String counts = scan.counts().isEmpty() ? "" : " " + scan.counts();
         Severity found = scan.severity().orElse(Severity.NONE);
-        if (found.compareTo(worst) > 0) {
-            return new Verdict.Refused(
-                    "its scan found at worst " + found.word() + counts + ", and allowed is at most " + worst.word());
+        if (found.compareTo(maxSeverity) > 0) {
+            return new Verdict.Refused("its scan found at worst " + found.word() + counts + ", and allowed is at most "
+                    + maxSeverity.word());
         }
-        if (scan.unknown() && worst != Severity.CRITICAL) {
+        if (scan.unknown() && maxSeverity != Severity.CRITICAL) {
             return new Verdict.Refused("its scan found vulnerabilities of which Harbor does not know how bad they are"
-                    + counts + ", and allowed is at most " + worst.word());
+                    + counts + ", and allowed is at most " + maxSeverity.word());
         }
         return new Verdict.Passed(
                 "scanned, at worst " + (scan.unknown() ? "of unknown severity" : found.word()) + counts);

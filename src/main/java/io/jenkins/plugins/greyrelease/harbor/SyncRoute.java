@@ -13,7 +13,7 @@ import java.util.function.Predicate;
  * @param keeper the Harbor that owns the policy: the source for a push policy, the destination for a pull policy
  * @param policy replicates the image to the same path at the destination
  */
-public record SyncRoute(Harbor keeper, HarborPolicy policy) {
+public record SyncRoute(Harbor owner, HarborPolicy policy) {
 
     /**
      * The result of a search for a route.
@@ -21,7 +21,7 @@ public record SyncRoute(Harbor keeper, HarborPolicy policy) {
      * @param route the first matching policy in Harbor's order; the source is searched before the destination
      * @param why if there is no route, the policies that were found instead, or why they could not be listed
      */
-    public record Search(Optional<SyncRoute> route, String why) {}
+    public record Search(Optional<SyncRoute> route, String reason) {}
 
     /**
      * Searches for a matching policy.
@@ -32,41 +32,41 @@ public record SyncRoute(Harbor keeper, HarborPolicy policy) {
      */
     public static CompletableFuture<Search> find(
             RegistryEndpoint from, RegistryEndpoint to, String repository, List<String> tags) {
-        return asked(from, policy -> policy.goesTo(to.url()), repository, tags)
+        return searchIn(from, policy -> policy.goesTo(to.url()), repository, tags)
                 .thenCompose(pushed -> pushed.route().isPresent()
                         ? CompletableFuture.completedFuture(pushed)
-                        : asked(to, policy -> policy.comesFrom(from.url()), repository, tags)
+                        : searchIn(to, policy -> policy.comesFrom(from.url()), repository, tags)
                                 .thenApply(pulled -> pulled.route().isPresent()
                                         ? pulled
-                                        : new Search(Optional.empty(), pushed.why() + "; " + pulled.why())));
+                                        : new Search(Optional.empty(), pushed.reason() + "; " + pulled.reason())));
     }
 
-    private static CompletableFuture<Search> asked(
+    private static CompletableFuture<Search> searchIn(
             RegistryEndpoint site, Predicate<HarborPolicy> between, String repository, List<String> tags) {
         if (site.harbor().isEmpty()) {
             return CompletableFuture.completedFuture(
                     new Search(Optional.empty(), "registry " + site.name() + " is not configured"));
         }
-        Harbor keeper = site.harbor().get();
-        return keeper.policies().handle((policies, failure) -> {
+        Harbor owner = site.harbor().get();
+        return owner.policies().handle((policies, failure) -> {
             if (failure != null) {
                 Throwable cause = Causes.of(failure);
                 if (cause instanceof HttpFailure known) {
                     return new Search(Optional.empty(), known.getMessage());
                 }
-                throw new IllegalStateException("looking for replication policies of " + keeper.system(), cause);
+                throw new IllegalStateException("looking for replication policies of " + owner.system(), cause);
             }
-            List<HarborPolicy> reaching = policies.stream().filter(between).toList();
-            Optional<SyncRoute> route = reaching.stream()
-                    .filter(policy -> policy.brings(repository, tags))
-                    .map(policy -> new SyncRoute(keeper, policy))
+            List<HarborPolicy> candidates = policies.stream().filter(between).toList();
+            Optional<SyncRoute> route = candidates.stream()
+                    .filter(policy -> policy.replicates(repository, tags))
+                    .map(policy -> new SyncRoute(owner, policy))
                     .findFirst();
-            return new Search(route, keeper.system() + " " + lack(reaching));
+            return new Search(route, owner.system() + " " + describeMismatch(candidates));
         });
     }
 
-    private static String lack(List<HarborPolicy> reaching) {
-        List<String> names = reaching.stream().map(p -> "'" + p.name() + "'").toList();
+    private static String describeMismatch(List<HarborPolicy> candidates) {
+        List<String> names = candidates.stream().map(p -> "'" + p.name() + "'").toList();
         return names.isEmpty()
                 ? "has no replication policy between the two"
                 : "has replication policies between the two that do not bring this image, or are off: "

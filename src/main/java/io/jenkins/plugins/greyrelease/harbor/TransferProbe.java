@@ -19,31 +19,31 @@ import java.util.concurrent.CompletableFuture;
  * <p>Not thread-safe: one call at a time.
  */
 final class TransferProbe {
-    private final Registry there;
+    private final Registry destination;
     private final String repository;
     private final Scheduler scheduler;
-    private final Duration begun;
+    private final Duration startedAt;
     private final Map<Digest, Descriptor> missing = new LinkedHashMap<>();
     private long total;
     private long arrived;
 
-    private TransferProbe(Registry there, String repository, Scheduler scheduler) {
-        this.there = there;
+    private TransferProbe(Registry destination, String repository, Scheduler scheduler) {
+        this.destination = destination;
         this.repository = repository;
         this.scheduler = scheduler;
-        this.begun = scheduler.elapsed();
+        this.startedAt = scheduler.elapsed();
     }
 
     /** Determines which blobs the destination lacks before the transfer starts. */
     static CompletableFuture<TransferProbe> of(
-            Registry source, Registry there, SyncRequest request, Scheduler scheduler) {
-        TransferProbe arriving = new TransferProbe(there, request.repository(), scheduler);
-        return arriving.read(source, request.digest())
-                .thenCompose(read -> arriving.look())
+            Registry source, Registry destination, SyncRequest request, Scheduler scheduler) {
+        TransferProbe probe = new TransferProbe(destination, request.repository(), scheduler);
+        return probe.read(source, request.digest())
+                .thenCompose(read -> probe.poll())
                 .thenApply(before -> {
-                    arriving.total -= arriving.arrived;
-                    arriving.arrived = 0;
-                    return arriving;
+                    probe.total -= probe.arrived;
+                    probe.arrived = 0;
+                    return probe;
                 });
     }
 
@@ -57,15 +57,15 @@ final class TransferProbe {
     }
 
     /** Checks the destination for the blobs that were missing at the previous poll. */
-    CompletableFuture<CopyProgress> look() {
+    CompletableFuture<CopyProgress> poll() {
         return Futures.inOrder(List.copyOf(missing.values()), this::look)
-                .thenApply(looked ->
-                        new CopyProgress(arrived, total, scheduler.elapsed().minus(begun)));
+                .thenApply(done ->
+                        new CopyProgress(arrived, total, scheduler.elapsed().minus(startedAt)));
     }
 
     private CompletableFuture<Void> look(Descriptor blob) {
-        return there.has(repository, blob.digest()).thenAccept(is -> {
-            if (is && missing.remove(blob.digest()) != null) {
+        return destination.has(repository, blob.digest()).thenAccept(exists -> {
+            if (exists && missing.remove(blob.digest()) != null) {
                 arrived += blob.size();
             }
         });

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /** Finds the autoscalers that target a workload, and checks whether a release can work with them. */
 final class AutoscalerSearch {
     /** VPA modes that do not restart running pods. */
-    private static final Set<String> HARMLESS = Set.of("Off", "Initial");
+    private static final Set<String> NON_EVICTING_MODES = Set.of("Off", "Initial");
 
     private AutoscalerSearch() {}
 
@@ -28,10 +28,10 @@ final class AutoscalerSearch {
             List<GenericKubernetesResource> vpas,
             HasMetadata workload) {
         List<GenericKubernetesResource> kedas = scaledObjects.stream()
-                .filter(each -> pointsAt(spec(each).path("scaleTargetRef"), each, workload))
+                .filter(each -> targets(spec(each).path("scaleTargetRef"), each, workload))
                 .toList();
         List<HorizontalPodAutoscaler> own = hpas.stream()
-                .filter(each -> pointsAt(each, workload))
+                .filter(each -> targets(each, workload))
                 .filter(each -> kedas.stream().noneMatch(keda -> owns(keda, each)))
                 .toList();
         List<String> reasons = new ArrayList<>();
@@ -44,7 +44,7 @@ final class AutoscalerSearch {
         }
         kedas.forEach(each -> heldAt(each).ifPresent(reasons::add));
         vpas.stream()
-                .filter(each -> pointsAt(spec(each).path("targetRef"), each, workload))
+                .filter(each -> targets(spec(each).path("targetRef"), each, workload))
                 .forEach(each -> restarts(each).ifPresent(reasons::add));
         if (!reasons.isEmpty()) {
             return new Autoscalers.Conflict(reasons);
@@ -55,7 +55,7 @@ final class AutoscalerSearch {
         return kedas.isEmpty() ? new Autoscalers.None() : new Autoscalers.Keda(kedas.get(0));
     }
 
-    private static boolean pointsAt(HorizontalPodAutoscaler hpa, HasMetadata workload) {
+    private static boolean targets(HorizontalPodAutoscaler hpa, HasMetadata workload) {
         CrossVersionObjectReference target = hpa.getSpec().getScaleTargetRef();
         return sameNamespace(hpa, workload)
                 && workload.getKind().equals(target.getKind())
@@ -64,7 +64,7 @@ final class AutoscalerSearch {
     }
 
     /** KEDA allows kind and apiVersion to be absent; the default is a Deployment. */
-    private static boolean pointsAt(JsonNode target, HasMetadata scaler, HasMetadata workload) {
+    private static boolean targets(JsonNode target, HasMetadata scaler, HasMetadata workload) {
         return sameNamespace(scaler, workload)
                 && workload.getKind().equals(target.path("kind").asText("Deployment"))
                 && target.path("apiVersion").asText("apps/v1").startsWith("apps/")
@@ -92,7 +92,7 @@ final class AutoscalerSearch {
 
     private static Optional<String> restarts(GenericKubernetesResource vpa) {
         String mode = spec(vpa).path("updatePolicy").path("updateMode").asText("Auto");
-        return HARMLESS.contains(mode)
+        return NON_EVICTING_MODES.contains(mode)
                 ? Optional.empty()
                 : Optional.of(AutoscalerFreeze.named(vpa) + " is in mode " + mode
                         + " and evicts pods on its own: set it to Off or Initial");

@@ -69,13 +69,13 @@ public record HpaContext(
                 .ifPresent(id -> found.add("release " + id + " of " + policy.app()
                         + " is under way, and its autoscaler belongs to it until then: run hpaPolicy"
                         + " again when it has ended"));
-        scaler(policy, found);
+        checkAutoscalers(policy, found);
         policy.metrics().forEach(metric -> missingRequest(metric).ifPresent(found::add));
-        room(policy, found);
+        checkQuota(policy, found);
         return List.copyOf(found);
     }
 
-    private void scaler(HpaPolicy policy, Set<String> found) {
+    private void checkAutoscalers(HpaPolicy policy, Set<String> found) {
         Autoscalers present = autoscalers();
         if (present instanceof Autoscalers.Conflict conflict) {
             found.addAll(conflict.reasons());
@@ -83,7 +83,7 @@ public record HpaContext(
             found.add(AutoscalerFreeze.named(keda.object()) + " scales it, and KEDA makes an HPA of its own: change the"
                     + " ScaledObject, or delete it");
         } else if (present instanceof Autoscalers.Hpa hpa) {
-            hpa(hpa, found);
+            checkHpa(hpa, found);
         } else {
             hpas.stream()
                     .filter(each -> each.getMetadata().getName().equals(policy.app()))
@@ -93,12 +93,12 @@ public record HpaContext(
         }
     }
 
-    private void hpa(Autoscalers.Hpa hpa, Set<String> found) {
+    private void checkHpa(Autoscalers.Hpa hpa, Set<String> found) {
         String named = AutoscalerFreeze.named(hpa.object());
-        if (!HpaPolicy.ours(hpa.object())) {
+        if (!HpaPolicy.isManaged(hpa.object())) {
             found.add(named + " scales it and was not made by hpaPolicy: delete it, or hand it over: kubectl -n "
                     + hpa.object().getMetadata().getNamespace() + " label hpa " + hpa.name() + " "
-                    + HpaPolicy.MANAGED_BY + "=" + HpaPolicy.US + " --overwrite");
+                    + HpaPolicy.MANAGED_BY + "=" + HpaPolicy.MANAGED_BY_VALUE + " --overwrite");
         }
         FreezeState state = hpa.state();
         if (state instanceof FreezeState.Unreadable unreadable) {
@@ -150,17 +150,17 @@ public record HpaContext(
         return all;
     }
 
-    private void room(HpaPolicy policy, Set<String> found) {
-        int more = policy.rules().min() - running();
+    private void checkQuota(HpaPolicy policy, Set<String> found) {
+        int more = policy.rules().min() - replicas();
         if (more > 0) {
             QuotaRoom.shortfalls(quotas, deployment.getSpec().getTemplate(), more)
                     .forEach(each -> found.add("min: " + policy.rules().min() + " is above the quota: "
-                            + each.says("the " + more + " more pods") + ": raise the quota, or lower min"));
+                            + each.describe("the " + more + " more pods") + ": raise the quota, or lower min"));
         }
     }
 
     /** The current desired replicas of the app. */
-    public int running() {
+    public int replicas() {
         return Objects.requireNonNullElse(deployment.getSpec().getReplicas(), 1);
     }
 
@@ -170,32 +170,32 @@ public record HpaContext(
      */
     public Optional<String> shrinks(HpaPolicy policy) {
         int max = policy.rules().max();
-        boolean anyway =
+        boolean shrinksAnyway =
                 present().filter(hpa -> hpa.getSpec().getMaxReplicas() <= max).isPresent();
-        return running() <= max || anyway
+        return replicas() <= max || shrinksAnyway
                 ? Optional.empty()
-                : Optional.of(cut(policy, "would take")
+                : Optional.of(describeScaleDown(policy, "would take")
                         + ", and shrink: 'refuse' forbids that: raise max, or wait until" + " fewer pods run");
     }
 
-    private String cut(HpaPolicy policy, String takes) {
+    private String describeScaleDown(HpaPolicy policy, String verb) {
         int max = policy.rules().max();
-        return "max: " + max + " is less than the " + running() + " pods that run now: the autoscaler " + takes + " "
-                + (running() - max) + " of them away within seconds, whatever the load";
+        return "max: " + max + " is less than the " + replicas() + " pods that run now: the autoscaler " + verb + " "
+                + (replicas() - max) + " of them away within seconds, whatever the load";
     }
 
     /** Warnings for the log about problems that do not block the policy but will occur later. */
     public List<String> remarks(HpaPolicy policy) {
-        int now = running();
+        int now = replicas();
         int more = policy.rules().max() - now;
         if (more < 0) {
-            return List.of(cut(policy, "takes"));
+            return List.of(describeScaleDown(policy, "takes"));
         }
         return more == 0
                 ? List.of()
                 : QuotaRoom.shortfalls(quotas, deployment.getSpec().getTemplate(), more).stream()
                         .map(each -> "max: " + policy.rules().max() + " will not be reached: "
-                                + each.says("the " + more + " pods above today's " + now))
+                                + each.describe("the " + more + " pods above today's " + now))
                         .toList();
     }
 }

@@ -62,14 +62,14 @@ final class HpaFreeze {
         frozen.putObject(BEHAVIOR);
         frozen.withObject("/" + BEHAVIOR + "/" + UP).put(SELECT, DISABLED);
         frozen.withObject("/" + BEHAVIOR + "/" + DOWN).put(SELECT, DISABLED);
-        String text = new FreezeAnnotation(release, before, rest(hpa)).text();
+        String text = new FreezeAnnotation(release, before, fingerprintOfOtherFields(hpa)).text();
         return new FreezeWrite.Write(
                 AutoscalerFreeze.guarded(hpa, body, Map.of(AutoscalerFreeze.ORIGINALS, Optional.of(text))), List.of());
     }
 
     static FreezeState state(HorizontalPodAutoscaler hpa, FreezeAnnotation originals) throws JsonProcessingException {
         List<String> changes = new ArrayList<>(editsOfFrozen(hpa, originals));
-        if (!rest(hpa).equals(originals.rest())) {
+        if (!fingerprintOfOtherFields(hpa).equals(originals.rest())) {
             changes.add("maxReplicas, metrics or scaleTargetRef changed since the freeze");
         }
         return changes.isEmpty()
@@ -86,7 +86,7 @@ final class HpaFreeze {
         if (behaviorAsFrozen(hpa, originals)) {
             restore(wanted, BEHAVIOR, originals);
         } else if (current.has(BEHAVIOR)) {
-            wanted.set(BEHAVIOR, withoutOurSwitches(hpa.getSpec().getBehavior(), originals));
+            wanted.set(BEHAVIOR, withRestoredSelectPolicies(hpa.getSpec().getBehavior(), originals));
         }
         ObjectNode body = Json.createObjectNode();
         ObjectNode change = JsonMergePatch.mergePatch(current, wanted);
@@ -142,7 +142,8 @@ final class HpaFreeze {
     }
 
     /** Keeps a behavior that another client has set, but restores each selectPolicy that is still Disabled. */
-    private static JsonNode withoutOurSwitches(HorizontalPodAutoscalerBehavior behavior, FreezeAnnotation originals) {
+    private static JsonNode withRestoredSelectPolicies(
+            HorizontalPodAutoscalerBehavior behavior, FreezeAnnotation originals) {
         ObjectNode result = (ObjectNode) JsonMergePatch.tree(behavior);
         for (String direction : List.of(UP, DOWN)) {
             if (!DISABLED.equals(result.path(direction).path(SELECT).asText())) {
@@ -158,7 +159,7 @@ final class HpaFreeze {
         return result;
     }
 
-    private static String rest(HorizontalPodAutoscaler hpa) {
+    private static String fingerprintOfOtherFields(HorizontalPodAutoscaler hpa) {
         HorizontalPodAutoscalerSpec spec = hpa.getSpec();
         return JsonMergePatch.fingerprint(JsonMergePatch.without(Json.valueToTree(spec), MIN, BEHAVIOR));
     }

@@ -37,11 +37,11 @@ public record HpaPolicy(String app, String namespace, ScalingRules rules, List<M
     /** The label that marks an object as created by this plugin. */
     public static final String MANAGED_BY = "app.kubernetes.io/managed-by";
     /** The value of {@link #MANAGED_BY}. */
-    public static final String US = "grey-release";
+    public static final String MANAGED_BY_VALUE = "grey-release";
     /** The longest policy period that the API accepts. */
-    public static final Duration LONGEST_UP = Duration.ofMinutes(30);
+    public static final Duration MAX_UP_COOLDOWN = Duration.ofMinutes(30);
     /** The longest stabilization window that the API accepts. */
-    public static final Duration LONGEST_DOWN = Duration.ofHours(1);
+    public static final Duration MAX_DOWN_COOLDOWN = Duration.ofHours(1);
 
     private static final int SYNC_SECONDS = 15;
     private static final BigDecimal MILLI = BigDecimal.valueOf(1000);
@@ -62,7 +62,7 @@ public record HpaPolicy(String app, String namespace, ScalingRules rules, List<M
                         .withMetadata(new ObjectMetaBuilder()
                                 .withName(app)
                                 .withNamespace(namespace)
-                                .withLabels(Map.of(MANAGED_BY, US))
+                                .withLabels(Map.of(MANAGED_BY, MANAGED_BY_VALUE))
                                 .build())
                         .withSpec(spec())
                         .build());
@@ -110,8 +110,8 @@ public record HpaPolicy(String app, String namespace, ScalingRules rules, List<M
     }
 
     /** Whether this HPA may be changed by {@code hpaPolicy}. */
-    static boolean ours(HorizontalPodAutoscaler hpa) {
+    static boolean isManaged(HorizontalPodAutoscaler hpa) {
         Map<String, String> labels = hpa.getMetadata().getLabels();
-        return labels != null && US.equals(labels.get(MANAGED_BY));
+        return labels != null && MANAGED_BY_VALUE.equals(labels.get(MANAGED_BY));
     }
 }

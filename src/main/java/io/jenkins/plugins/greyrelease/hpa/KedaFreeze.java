@@ -25,7 +25,7 @@ final class KedaFreeze {
     static FreezeWrite freeze(GenericKubernetesResource scaledObject, String release) {
         ObjectNode before = Json.createObjectNode();
         annotation(scaledObject, PAUSED).ifPresent(value -> before.put(PAUSED, value));
-        String text = new FreezeAnnotation(release, before, rest(scaledObject)).text();
+        String text = new FreezeAnnotation(release, before, fingerprintOfOtherFields(scaledObject)).text();
         Map<String, Optional<String>> annotations = new TreeMap<>();
         annotations.put(PAUSED, Optional.of(TRUE));
         annotations.put(AutoscalerFreeze.ORIGINALS, Optional.of(text));
@@ -35,7 +35,7 @@ final class KedaFreeze {
 
     static FreezeState state(GenericKubernetesResource scaledObject, FreezeAnnotation originals) {
         List<String> changes = new ArrayList<>(editsOfPause(scaledObject));
-        if (!rest(scaledObject).equals(originals.rest())) {
+        if (!fingerprintOfOtherFields(scaledObject).equals(originals.rest())) {
             changes.add("the ScaledObject's spec changed since the freeze");
         }
         return changes.isEmpty()
@@ -71,7 +71,7 @@ final class KedaFreeze {
      * Fingerprints the spec and {@code paused-replicas}, because setting that annotation would scale the Deployment
      * despite the pause.
      */
-    private static String rest(GenericKubernetesResource scaledObject) {
+    private static String fingerprintOfOtherFields(GenericKubernetesResource scaledObject) {
         ObjectNode rest = Json.createObjectNode();
         rest.set(
                 "spec",

@@ -41,7 +41,7 @@ public final class MetricText {
     private static final Pattern PERCENT = Pattern.compile("([1-9]\\d{0,3})%?");
     private static final Pattern PAIR = Pattern.compile("\\s*([\\w./-]+)\\s*=\\s*([\\w.-]*)\\s*");
     private static final Pattern METRIC = Pattern.compile("[\\w|:][\\w.|:-]{0,252}");
-    private static final Map<String, String> KNOWN =
+    private static final Map<String, String> API_VERSIONS =
             Map.of("Service", "v1", "Ingress", "networking.k8s.io/v1", "Deployment", "apps/v1");
 
     private MetricText() {}
@@ -76,7 +76,7 @@ public final class MetricText {
      *
      * @param name {@code cpu} or {@code memory}
      */
-    public static Optional<String> doubt(String name, String text) {
+    public static Optional<String> missingUnitWarning(String name, String text) {
         boolean bare = PERCENT.matcher(text).matches() && !text.endsWith("%");
         if (!bare || Integer.parseInt(text) >= 10 && Integer.parseInt(text) <= 100) {
             return Optional.empty();
@@ -94,7 +94,7 @@ public final class MetricText {
     public static MetricSpec parse(String text) {
         Matcher line = LINE.matcher(text.strip());
         if (!line.matches()) {
-            throw wrong(text, ALLOWED);
+            throw invalid(text, ALLOWED);
         }
         Quantity amount = amount(text, line.group(4), ALLOWED);
         MetricTarget target = line.group(5) == null ? perPod(amount) : new MetricTarget(null, null, "Value", amount);
@@ -113,7 +113,7 @@ public final class MetricText {
 
     private static MetricSpec pods(String text, MetricIdentifier metric, MetricTarget target) {
         if (target.getAverageValue() == null) {
-            throw wrong(text, "a metric of the pods has a target for each pod, not in total");
+            throw invalid(text, "a metric of the pods has a target for each pod, not in total");
         }
         return new MetricSpecBuilder()
                 .withType("Pods")
@@ -124,13 +124,13 @@ public final class MetricText {
     private static MetricSpec object(String text, String path, LabelSelector selector, MetricTarget target) {
         String[] parts = path.split("/");
         if (parts.length < 3) {
-            throw wrong(text, ALLOWED);
+            throw invalid(text, ALLOWED);
         }
         int last = parts.length - 1;
         String kind = parts[last - 2];
-        String version = last > 2 ? path.substring(0, path.indexOf("/" + kind + "/")) : KNOWN.get(kind);
+        String version = last > 2 ? path.substring(0, path.indexOf("/" + kind + "/")) : API_VERSIONS.get(kind);
         if (version == null) {
-            throw wrong(
+            throw invalid(
                     text,
                     "write the API version before a kind like " + kind + ", as in 'object:apps/v1/StatefulSet/db/…'");
         }
@@ -146,7 +146,7 @@ public final class MetricText {
 
     private static MetricIdentifier identifier(String text, String name, LabelSelector selector) {
         if (!METRIC.matcher(name).matches()) {
-            throw wrong(text, ALLOWED);
+            throw invalid(text, ALLOWED);
         }
         return new MetricIdentifier(name, selector);
     }
@@ -156,7 +156,7 @@ public final class MetricText {
         for (String each : pairs.split(";")) {
             Matcher pair = PAIR.matcher(each);
             if (!pair.matches()) {
-                throw wrong(text, "labels are written {name=value;other=value}");
+                throw invalid(text, "labels are written {name=value;other=value}");
             }
             labels.put(pair.group(1), pair.group(2));
         }
@@ -170,12 +170,12 @@ public final class MetricText {
     private static Quantity amount(String text, String amount, String allowed) {
         if (!AMOUNT.matcher(amount).matches()
                 || Quantity.parse(amount).getNumericalAmount().signum() == 0) {
-            throw wrong(text, allowed);
+            throw invalid(text, allowed);
         }
         return Quantity.parse(amount);
     }
 
-    private static IllegalArgumentException wrong(String text, String allowed) {
+    private static IllegalArgumentException invalid(String text, String allowed) {
         return new IllegalArgumentException("'" + text + "': " + allowed);
     }
 }

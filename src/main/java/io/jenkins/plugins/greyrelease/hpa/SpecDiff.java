@@ -21,14 +21,14 @@ public final class SpecDiff {
      * @param before null if there was no autoscaler
      */
     public static List<String> lines(@CheckForNull HorizontalPodAutoscaler before, HorizontalPodAutoscaler after) {
-        Map<String, String> was = before == null ? Map.of() : flat(before);
-        Map<String, String> is = flat(after);
-        TreeSet<String> names = new TreeSet<>(was.keySet());
-        names.addAll(is.keySet());
+        Map<String, String> oldFields = before == null ? Map.of() : flat(before);
+        Map<String, String> newFields = flat(after);
+        TreeSet<String> names = new TreeSet<>(oldFields.keySet());
+        names.addAll(newFields.keySet());
         List<String> lines = new ArrayList<>();
         for (String name : names) {
-            String old = was.getOrDefault(name, "(none)");
-            String now = is.getOrDefault(name, "(none)");
+            String old = oldFields.getOrDefault(name, "(none)");
+            String now = newFields.getOrDefault(name, "(none)");
             if (!old.equals(now)) {
                 lines.add(before == null ? name + ": " + now : name + ": " + old + " -> " + now);
             }

@@ -40,11 +40,11 @@ public abstract class AsyncClient extends HttpClient {
     @Override
     public <T> HttpResponse<T> send(HttpRequest request, BodyHandler<T> handler)
             throws IOException, InterruptedException {
-        CompletableFuture<HttpResponse<T>> answer = sendAsync(request, handler);
+        CompletableFuture<HttpResponse<T>> response = sendAsync(request, handler);
         try {
-            return answer.get();
+            return response.get();
         } catch (InterruptedException e) {
-            answer.cancel(true);
+            response.cancel(true);
             throw e;
         } catch (ExecutionException e) {
             Throwable cause = Causes.of(e);

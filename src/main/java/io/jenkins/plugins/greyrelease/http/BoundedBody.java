@@ -11,18 +11,18 @@ import java.util.concurrent.Flow.Subscription;
 /** Reads a body into memory up to a limit. A longer body is either truncated or causes a failure. */
 public final class BoundedBody implements BodySubscriber<byte[]> {
     private final int limit;
-    private final boolean cut;
+    private final boolean truncate;
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     private final CompletableFuture<byte[]> body = new CompletableFuture<>();
     private Subscription subscription;
 
     /**
      * @param limit in bytes
-     * @param cut whether to truncate a longer body instead of failing
+     * @param truncate whether to truncate a longer body instead of failing
      */
-    BoundedBody(int limit, boolean cut) {
+    BoundedBody(int limit, boolean truncate) {
         this.limit = limit;
-        this.cut = cut;
+        this.truncate = truncate;
     }
 
     @Override
@@ -45,7 +45,7 @@ public final class BoundedBody implements BodySubscriber<byte[]> {
             bytes.writeBytes(part);
             if (tooLong) {
                 subscription.cancel();
-                if (cut) {
+                if (truncate) {
                     body.complete(bytes.toByteArray());
                 } else {
                     body.completeExceptionally(new TooLongException("the answer has more than " + limit + " bytes"));

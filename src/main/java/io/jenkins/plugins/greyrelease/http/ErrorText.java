@@ -14,29 +14,29 @@ import java.util.regex.Pattern;
 
 /** Extracts a one-line, human-readable message from an error response, with secrets redacted. */
 final class ErrorText {
-    private static final int LONGEST = 300;
+    private static final int MAX_LENGTH = 300;
     private static final Pattern TAGS = Pattern.compile("(?s)<(style|script)\\b.*?</\\1>|<[^>]*>");
     private static final Pattern TITLE = Pattern.compile("(?is)<title>([^<]*[^<\\s][^<]*)</title>");
     private static final Pattern SECRET = Pattern.compile(
             "(?i)(?<![^&])[^&=]*(?:_state|token|signature|sig|secret|password|credential)[^&=]*=([^&]*)");
-    private static final Pattern BLANKS = Pattern.compile("[\\s\\p{Cntrl}]+");
+    private static final Pattern WHITESPACE = Pattern.compile("[\\s\\p{Cntrl}]+");
 
     private ErrorText() {}
 
     /** The message in the body, or the name of the status if the body has none. */
     static String of(int status, byte[] body, HttpRequest request) {
         String text = new String(body, StandardCharsets.UTF_8);
-        List<String> said = new ArrayList<>();
+        List<String> messages = new ArrayList<>();
         try {
-            collect(Json.readTree(body), said);
+            collect(Json.readTree(body), messages);
         } catch (IOException e) {
             // Not JSON, so treat it as plain text or HTML. The title of an HTML page summarizes the error.
             Matcher title = TITLE.matcher(text);
-            said.add(title.find() ? title.group(1) : TAGS.matcher(text).replaceAll(" "));
+            messages.add(title.find() ? title.group(1) : TAGS.matcher(text).replaceAll(" "));
         }
-        String words = line(secrets(request).apply(String.join("; ", said)));
+        String redacted = line(secrets(request).apply(String.join("; ", messages)));
         // Proxy error pages start with the status code, which the caller already reports.
-        String rest = words.startsWith(status + " ") ? words.substring(words.indexOf(' ') + 1) : words;
+        String rest = redacted.startsWith(status + " ") ? redacted.substring(redacted.indexOf(' ') + 1) : redacted;
         return rest.isEmpty() ? name(status) : rest;
     }
 
@@ -47,19 +47,19 @@ final class ErrorText {
 
     /** Collapses the text to one line and truncates it after 300 characters. */
     static String line(String text) {
-        String line = BLANKS.matcher(text).replaceAll(" ").strip();
-        return line.length() <= LONGEST ? line : line.substring(0, LONGEST) + "…";
+        String line = WHITESPACE.matcher(text).replaceAll(" ").strip();
+        return line.length() <= MAX_LENGTH ? line : line.substring(0, MAX_LENGTH) + "…";
     }
 
     /** Registries, Harbor, SonarQube and Jira each have their own error format. These field names cover all of them. */
-    private static void collect(JsonNode node, List<String> said) {
+    private static void collect(JsonNode node, List<String> messages) {
         if (node == null) {
             return;
         }
         if (node.isArray()) {
-            node.forEach(each -> collect(each, said));
+            node.forEach(each -> collect(each, messages));
         } else if (node.isTextual()) {
-            said.add(node.textValue());
+            messages.add(node.textValue());
         } else if (node.isObject()) {
             String code = node.path("code").asText("");
             String message = node.path("message").asText(node.path("msg").asText(""));
@@ -68,15 +68,15 @@ final class ErrorText {
                 String detail = node.path("detail").isTextual()
                         ? ": " + node.path("detail").textValue()
                         : "";
-                said.add((code.isEmpty() ? message : code + " " + message) + detail);
+                messages.add((code.isEmpty() ? message : code + " " + message) + detail);
             } else if (!code.isEmpty()) {
-                said.add(code);
+                messages.add(code);
             }
-            collect(node.get("errors"), said);
-            collect(node.get("errorMessages"), said);
-            collect(node.get("error_description"), said);
-            if (said.isEmpty()) {
-                node.forEach(each -> collect(each, said));
+            collect(node.get("errors"), messages);
+            collect(node.get("errorMessages"), messages);
+            collect(node.get("error_description"), messages);
+            if (messages.isEmpty()) {
+                node.forEach(each -> collect(each, messages));
             }
         }
     }

@@ -19,41 +19,41 @@ import java.util.function.Supplier;
 public final class GeneratedTransport extends AsyncClient {
     private final HttpCaller caller;
     private final Supplier<ServiceLogin> login;
-    private final String doing;
+    private final String action;
 
-    /** @param doing the action, for error messages, such as {@code start replication policy 'to gd9'} */
-    public GeneratedTransport(HttpCaller caller, Supplier<ServiceLogin> login, String doing) {
+    /** @param action the action, for error messages, such as {@code start replication policy 'to gd9'} */
+    public GeneratedTransport(HttpCaller caller, Supplier<ServiceLogin> login, String action) {
         this.caller = caller;
         this.login = login;
-        this.doing = doing;
+        this.action = action;
     }
 
     @Override
     public <T> CompletableFuture<HttpResponse<T>> sendAsync(HttpRequest request, BodyHandler<T> handler) {
-        HttpRequest.Builder with = HttpRequest.newBuilder(request, (name, value) -> true);
-        login.get().header().ifPresent(value -> with.setHeader("Authorization", value));
-        DirectFuture<HttpResponse<T>> answer = new DirectFuture<>();
-        caller.send(doing, with.build()).whenComplete((reply, failure) -> {
+        HttpRequest.Builder builder = HttpRequest.newBuilder(request, (name, value) -> true);
+        login.get().header().ifPresent(value -> builder.setHeader("Authorization", value));
+        DirectFuture<HttpResponse<T>> response = new DirectFuture<>();
+        caller.send(action, builder.build()).whenComplete((reply, failure) -> {
             if (failure == null) {
-                InProcessResponse.give(
+                InProcessResponse.deliver(
                         request,
                         reply.status(),
                         reply.headers(),
                         handler,
                         reader -> new Whole(reader, reply.bytes()),
-                        answer);
+                        response);
             } else {
-                answer.completeExceptionally(Causes.of(failure));
+                response.completeExceptionally(Causes.of(failure));
             }
         });
-        return answer;
+        return response;
     }
 
     /** Delivers the whole body on the first request. */
     private static final class Whole implements Flow.Subscription {
         private final BodySubscriber<?> reader;
         private final byte[] body;
-        private boolean given;
+        private boolean delivered;
 
         Whole(BodySubscriber<?> reader, byte[] body) {
             this.reader = reader;
@@ -62,8 +62,8 @@ public final class GeneratedTransport extends AsyncClient {
 
         @Override
         public void request(long pieces) {
-            if (!given) {
-                given = true;
+            if (!delivered) {
+                delivered = true;
                 reader.onNext(List.of(ByteBuffer.wrap(body)));
                 reader.onComplete();
             }
@@ -71,7 +71,7 @@ public final class GeneratedTransport extends AsyncClient {
 
         @Override
         public void cancel() {
-            given = true;
+            delivered = true;
         }
     }
 }

@@ -24,9 +24,9 @@ public final class HttpAnswer {
     private final boolean quoted;
 
     /** @param quoted whether error messages may quote the body */
-    HttpAnswer(String system, String doing, HttpResponse<?> response, byte[] body, boolean quoted) {
+    HttpAnswer(String system, String action, HttpResponse<?> response, byte[] body, boolean quoted) {
         this.system = system;
-        this.doing = doing;
+        this.doing = action;
         this.response = response;
         this.body = body;
         this.quoted = quoted;
@@ -76,9 +76,9 @@ public final class HttpAnswer {
     }
 
     /** Creates the exception for a response whose content is not what the caller expected. */
-    public HttpFailure unexpected(String why) {
-        String words = ErrorText.line(ErrorText.secrets(response.request()).apply(why));
+    public HttpFailure unexpected(String reason) {
+        String message = ErrorText.line(ErrorText.secrets(response.request()).apply(reason));
         return new HttpFailure(
-                system, doing, Reason.UNEXPECTED, status(), words, "is this the right address, or a proxy's page?");
+                system, doing, Reason.UNEXPECTED, status(), message, "is this the right address, or a proxy's page?");
     }
 }

@@ -30,9 +30,9 @@ import javax.net.ssl.SSLException;
  * <p>Thread-safe. Futures complete on the client's threads.
  */
 public final class HttpCaller {
-    private static final int LONGEST_REFUSAL = 8 << 10;
-    private static final int LONGEST_BODY = 8 << 20;
-    private static final int PROXY_LOGIN = 407;
+    private static final int MAX_ERROR_BYTES = 8 << 10;
+    private static final int MAX_BODY_BYTES = 8 << 20;
+    private static final int PROXY_AUTHENTICATION_REQUIRED = 407;
 
     private final String system;
     private final RetryingClient client;
@@ -94,19 +94,19 @@ public final class HttpCaller {
     /**
      * Sends a request and reads the whole response, of at most 8 MiB.
      *
-     * @param doing the action, for error messages, such as {@code read manifest 1.2 of shop/cart}
-     * @param fine the expected statuses; all others are failures
+     * @param action the action, for error messages, such as {@code read manifest 1.2 of shop/cart}
+     * @param expectedStatus the expected statuses; all others are failures
      * @return fails with {@link HttpFailure}
      */
-    public CompletableFuture<HttpAnswer> send(String doing, HttpRequest request, IntPredicate fine) {
-        return stream(doing, request, fine, info -> new BoundedBody(LONGEST_BODY, false))
+    public CompletableFuture<HttpAnswer> send(String action, HttpRequest request, IntPredicate expectedStatus) {
+        return stream(action, request, expectedStatus, info -> new BoundedBody(MAX_BODY_BYTES, false))
                 .thenApply(response ->
-                        new HttpAnswer(system, doing, response, response.body(), quoted.test(response.uri())));
+                        new HttpAnswer(system, action, response, response.body(), quoted.test(response.uri())));
     }
 
     /** Sends a request and expects a 2xx status. */
-    public CompletableFuture<HttpAnswer> send(String doing, HttpRequest request) {
-        return send(doing, request, status -> status / 100 == 2);
+    public CompletableFuture<HttpAnswer> send(String action, HttpRequest request) {
+        return send(action, request, status -> status / 100 == 2);
     }
 
     /**
@@ -115,7 +115,7 @@ public final class HttpCaller {
      * @param body the JSON body; empty to send none
      */
     public CompletableFuture<HttpAnswer> json(
-            String doing, String method, URI uri, Optional<byte[]> body, ServiceLogin login) {
+            String action, String method, URI uri, Optional<byte[]> body, ServiceLogin login) {
         HttpRequest.Builder request = HttpRequest.newBuilder(uri)
                 .header("Accept", "application/json")
                 .method(method, body.map(BodyPublishers::ofByteArray).orElseGet(BodyPublishers::noBody));
@@ -123,28 +123,28 @@ public final class HttpCaller {
             request.header("Content-Type", "application/json");
         }
         login.header().ifPresent(value -> request.header("Authorization", value));
-        return send(doing, request.build());
+        return send(action, request.build());
     }
 
     /** Like {@link #send(String, HttpRequest, IntPredicate)}, but with the caller's own body handler. */
     public <T> CompletableFuture<HttpResponse<T>> stream(
-            String doing, HttpRequest request, IntPredicate fine, BodyHandler<T> body) {
-        BodyHandler<Either<T>> either = info -> fine.test(info.statusCode())
+            String action, HttpRequest request, IntPredicate expectedStatus, BodyHandler<T> body) {
+        BodyHandler<Either<T>> either = info -> expectedStatus.test(info.statusCode())
                 ? BodySubscribers.mapping(body.apply(info), value -> new Either<>(value, null))
-                : BodySubscribers.mapping(new BoundedBody(LONGEST_REFUSAL, true), said -> new Either<>(null, said));
+                : BodySubscribers.mapping(new BoundedBody(MAX_ERROR_BYTES, true), bytes -> new Either<>(null, bytes));
         Duration sent = client.scheduler().elapsed();
         return client.sendAsync(request, either).handle((response, failure) -> {
             if (failure != null) {
-                throw log.failed(broken(doing, request.uri(), failure, ErrorText.secrets(request)), request);
+                throw log.failed(toFailure(action, request.uri(), failure, ErrorText.secrets(request)), request);
             }
             // The body is null if a proxy refused to open a tunnel.
-            byte[] refusal = response.body() == null ? new byte[0] : response.body().refusal;
-            if (refusal != null) {
-                throw log.failed(refused(doing, response, refusal), request);
+            byte[] errorBody = response.body() == null ? new byte[0] : response.body().errorBody;
+            if (errorBody != null) {
+                throw log.failed(statusFailure(action, response, errorBody), request);
             }
-            log.answered(
+            log.succeeded(
                     system,
-                    doing,
+                    action,
                     response.statusCode(),
                     client.scheduler().elapsed().minus(sent));
             return new TypedResponse<>(response, response.body().value);
@@ -152,35 +152,35 @@ public final class HttpCaller {
     }
 
     /** Either the expected body or the start of an error body. */
-    private record Either<T>(T value, byte[] refusal) {}
+    private record Either<T>(T value, byte[] errorBody) {}
 
-    private HttpFailure refused(String doing, HttpResponse<?> response, byte[] body) {
+    private HttpFailure statusFailure(String action, HttpResponse<?> response, byte[] body) {
         int status = response.statusCode();
-        String words = ErrorText.of(status, quoted.test(response.uri()) ? body : new byte[0], response.request());
-        Reason reason = reason(status, words);
+        String message = ErrorText.of(status, quoted.test(response.uri()) ? body : new byte[0], response.request());
+        Reason reason = reason(status, message);
         HttpHeaders headers = response.headers();
         Answer answer = new Answer(
                 reason,
                 status,
-                words,
+                message,
                 RetryAfter.of(headers, client.scheduler().now()).orElse(null),
                 headers.allValues("WWW-Authenticate"));
-        return new HttpFailure(system, doing, answer, advice(reason, status));
+        return new HttpFailure(system, action, answer, advice(reason, status));
     }
 
     private String advice(Reason reason, int status) {
         if (status == 413 && reason == Reason.INVALID) {
             return "raise the limit on the size of requests at the proxy in front of " + system;
         }
-        return status == PROXY_LOGIN
+        return status == PROXY_AUTHENTICATION_REQUIRED
                 ? "check user and password of the proxy; for https, Java sends them only if it was started with"
                         + " -Djdk.http.auth.tunneling.disabledSchemes="
                 : advice(reason);
     }
 
-    private static Reason reason(int status, String words) {
-        String small = words.toLowerCase(Locale.ROOT);
-        boolean full = small.contains("quota") || small.contains("exceed");
+    private static Reason reason(int status, String message) {
+        String lowerCase = message.toLowerCase(Locale.ROOT);
+        boolean full = lowerCase.contains("quota") || lowerCase.contains("exceed");
         return switch (status) {
             case 401 -> Reason.UNAUTHORIZED;
             case 403, 412, 413 -> full ? Reason.QUOTA : status == 403 ? Reason.FORBIDDEN : Reason.INVALID;
@@ -194,25 +194,25 @@ public final class HttpCaller {
     }
 
     /** Converts the exception of a call, or of a streamed body, to an {@link HttpFailure}. */
-    public HttpFailure broken(String doing, URI uri, Throwable failure) {
-        return broken(doing, uri, failure, Redaction.of(List.of()));
+    public HttpFailure broken(String action, URI uri, Throwable failure) {
+        return toFailure(action, uri, failure, Redaction.of(List.of()));
     }
 
-    private HttpFailure broken(String doing, URI uri, Throwable failure, Redaction secrets) {
+    private HttpFailure toFailure(String action, URI uri, Throwable failure, Redaction secrets) {
         Throwable cause = Causes.of(failure);
-        String host = place(uri);
+        String host = hostAndPort(uri);
         HttpFailure failed;
         if (cause instanceof HttpFailure known) {
             return known;
         } else if (cause instanceof BoundedBody.TooLongException) {
-            failed = HttpFailure.unexpected(system, doing, cause.getMessage(), "");
+            failed = HttpFailure.unexpected(system, action, cause.getMessage(), "");
         } else if (cause instanceof HttpTimeoutException) {
             failed = new HttpFailure(
-                    system, doing, Reason.TIMEOUT, 0, cause.getMessage() + " from " + host, advice(Reason.TIMEOUT));
+                    system, action, Reason.TIMEOUT, 0, cause.getMessage() + " from " + host, advice(Reason.TIMEOUT));
         } else if (cause instanceof SSLException) {
             failed = new HttpFailure(
                     system,
-                    doing,
+                    action,
                     Reason.UNREACHABLE,
                     0,
                     "no TLS with " + host + ": " + ErrorText.line(secrets.apply(String.valueOf(cause.getMessage()))),
@@ -220,10 +220,11 @@ public final class HttpCaller {
         } else {
             failed = new HttpFailure(
                     system,
-                    doing,
+                    action,
                     Reason.UNREACHABLE,
                     0,
-                    "no connection to " + host + ", or it broke: " + ErrorText.line(secrets.apply(Causes.words(cause))),
+                    "no connection to " + host + ", or it broke: "
+                            + ErrorText.line(secrets.apply(Causes.describe(cause))),
                     advice(Reason.UNREACHABLE));
         }
         if (secrets.apply(cause.toString()).equals(cause.toString())) {
@@ -233,7 +234,7 @@ public final class HttpCaller {
     }
 
     /** The host and port, without user info. */
-    private static String place(URI uri) {
+    private static String hostAndPort(URI uri) {
         return uri.getHost() == null
                 ? "an address without a host"
                 : uri.getHost() + (uri.getPort() < 0 ? "" : ":" + uri.getPort());

@@ -42,8 +42,8 @@ public final class HttpFailure extends RuntimeException implements HasAdvice {
 
         private final boolean passing;
 
-        Reason(boolean passing) {
-            this.passing = passing;
+        Reason(boolean isTransient) {
+            this.passing = isTransient;
         }
     }
 
@@ -54,26 +54,26 @@ public final class HttpFailure extends RuntimeException implements HasAdvice {
 
     /**
      * @param system the configured name of the system, such as {@code registry gd9}
-     * @param doing the action that failed, such as {@code read manifest 1.2 of shop/cart}
+     * @param action the action that failed, such as {@code read manifest 1.2 of shop/cart}
      * @param status the HTTP status, or 0 if there was no response
      * @param answer the server's message, or what is wrong with the response; one line without secrets
      * @param advice a remedy; empty if none is known
      */
-    public HttpFailure(String system, String doing, Reason reason, int status, String answer, String advice) {
-        this(system, doing, new Answer(reason, status, answer, null, List.of()), advice);
+    public HttpFailure(String system, String action, Reason reason, int status, String answer, String advice) {
+        this(system, action, new Answer(reason, status, answer, null, List.of()), advice);
     }
 
     /** Creates a failure with all details of the response. */
-    HttpFailure(String system, String doing, Answer answer, String advice) {
-        super(system + ": " + words(doing, answer, advice));
+    HttpFailure(String system, String action, Answer answer, String advice) {
+        super(system + ": " + words(action, answer, advice));
         this.system = system;
-        this.doing = doing;
+        this.doing = action;
         this.answer = answer;
         this.advice = advice;
     }
 
-    private static String words(String doing, Answer answer, String advice) {
-        return doing + ": " + (answer.status == 0 ? "" : answer.status + " ") + answer.words
+    private static String words(String action, Answer answer, String advice) {
+        return action + ": " + (answer.status == 0 ? "" : answer.status + " ") + answer.words
                 + (advice.isEmpty() ? "" : "; " + advice);
     }
 
@@ -166,12 +166,12 @@ public final class HttpFailure extends RuntimeException implements HasAdvice {
     }
 
     /** The same response, reported for another action and with other advice. */
-    public HttpFailure reworded(String doing, String advice) {
-        return new HttpFailure(system, doing, reason(), status(), answer(), advice);
+    public HttpFailure reworded(String action, String advice) {
+        return new HttpFailure(system, action, reason(), status(), answer(), advice);
     }
 
     /** Creates a failure for an invalid response, reported without its status. */
-    public static HttpFailure unexpected(String system, String doing, String what, String advice) {
-        return new HttpFailure(system, doing, Reason.UNEXPECTED, 0, what, advice);
+    public static HttpFailure unexpected(String system, String action, String problem, String advice) {
+        return new HttpFailure(system, action, Reason.UNEXPECTED, 0, problem, advice);
     }
 }

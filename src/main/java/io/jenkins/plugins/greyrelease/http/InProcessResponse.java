@@ -22,23 +22,23 @@ public final class InProcessResponse {
      * Delivers a response.
      *
      * @param body creates the subscription that feeds the body to its subscriber
-     * @param answer completes when the subscriber's body does. It is not completed before the subscription has started,
-     *     because a stream reader would block the first thread that reaches it
+     * @param response completes when the subscriber's body does. It is not completed before the subscription has
+     *     started, because a stream reader would block the first thread that reaches it
      */
-    public static <T> void give(
+    public static <T> void deliver(
             HttpRequest request,
             int status,
             HttpHeaders headers,
             BodyHandler<T> handler,
             Function<BodySubscriber<T>, Subscription> body,
-            CompletableFuture<HttpResponse<T>> answer) {
+            CompletableFuture<HttpResponse<T>> response) {
         BodySubscriber<T> reader = handler.apply(new Info(status, headers));
         reader.onSubscribe(body.apply(reader));
         reader.getBody().whenComplete((read, failure) -> {
             if (failure == null) {
-                answer.complete(new Answer<>(request, status, headers, read));
+                response.complete(new Answer<>(request, status, headers, read));
             } else {
-                answer.completeExceptionally(failure);
+                response.completeExceptionally(failure);
             }
         });
     }

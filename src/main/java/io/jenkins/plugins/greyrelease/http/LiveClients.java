@@ -23,7 +23,7 @@ import javax.net.ssl.X509TrustManager;
 
 /** Configures the JDK's HTTP client for calls to external systems. */
 public final class LiveClients {
-    private static final Duration CONNECT = Duration.ofSeconds(10);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
     private LiveClients() {}
 
@@ -39,24 +39,24 @@ public final class LiveClients {
     public static HttpClient of(HttpClient.Builder builder, Optional<String> authorities) {
         HttpClient client = built(builder, authorities);
         return client.authenticator()
-                .map(logins -> proxied(client, logins, authorities))
+                .map(authenticator -> proxied(client, authenticator, authorities))
                 .orElse(client);
     }
 
     private static HttpClient built(HttpClient.Builder builder, Optional<String> authorities) {
-        builder.followRedirects(Redirect.NEVER).version(Version.HTTP_1_1).connectTimeout(CONNECT);
+        builder.followRedirects(Redirect.NEVER).version(Version.HTTP_1_1).connectTimeout(CONNECT_TIMEOUT);
         authorities.ifPresent(pem -> builder.sslContext(trusting(pem)));
         return builder.build();
     }
 
     /** Rebuilds the client without its authenticator, because an authenticator cannot be removed from a builder. */
-    private static HttpClient proxied(HttpClient client, Authenticator logins, Optional<String> authorities) {
+    private static HttpClient proxied(HttpClient client, Authenticator authenticator, Optional<String> authorities) {
         ProxySelector proxies = client.proxy()
                 .or(() -> Optional.ofNullable(ProxySelector.getDefault()))
                 .orElse(HttpClient.Builder.NO_PROXY);
-        HttpClient.Builder again = HttpClient.newBuilder().proxy(proxies);
-        client.executor().ifPresent(again::executor);
-        return new ProxiedClient(built(again, authorities), proxies, logins);
+        HttpClient.Builder rebuilt = HttpClient.newBuilder().proxy(proxies);
+        client.executor().ifPresent(rebuilt::executor);
+        return new ProxiedClient(built(rebuilt, authorities), proxies, authenticator);
     }
 
     private static SSLContext trusting(String pem) {
@@ -67,8 +67,8 @@ public final class LiveClients {
             for (Certificate own : certificates(pem)) {
                 trusted.setCertificateEntry("own-" + count++, own);
             }
-            for (X509Certificate usual : usual()) {
-                trusted.setCertificateEntry("usual-" + count++, usual);
+            for (X509Certificate issuer : defaultIssuers()) {
+                trusted.setCertificateEntry("usual-" + count++, issuer);
             }
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(null, managers(trusted), null);
@@ -91,7 +91,7 @@ public final class LiveClients {
         throw new IllegalArgumentException("there is no certificate in the PEM text of those to trust");
     }
 
-    private static X509Certificate[] usual() throws GeneralSecurityException {
+    private static X509Certificate[] defaultIssuers() throws GeneralSecurityException {
         for (TrustManager each : managers(null)) {
             if (each instanceof X509TrustManager manager) {
                 return manager.getAcceptedIssuers();

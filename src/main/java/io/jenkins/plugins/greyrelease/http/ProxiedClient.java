@@ -30,24 +30,24 @@ final class ProxiedClient extends AsyncClient {
 
     private final HttpClient client;
     private final ProxySelector proxies;
-    private final Authenticator logins;
+    private final Authenticator authenticator;
 
     /**
      * @param client must have no authenticator
      * @param proxies the client's proxy selector
-     * @param logins supplies the proxy's credentials for each request
+     * @param authenticator supplies the proxy's credentials for each request
      */
-    ProxiedClient(HttpClient client, ProxySelector proxies, Authenticator logins) {
+    ProxiedClient(HttpClient client, ProxySelector proxies, Authenticator authenticator) {
         this.client = client;
         this.proxies = proxies;
-        this.logins = logins;
+        this.authenticator = authenticator;
     }
 
     @Override
     public <T> CompletableFuture<HttpResponse<T>> sendAsync(HttpRequest request, BodyHandler<T> handler) {
         Optional<String> login = proxy(request.uri()).flatMap(this::login).flatMap(ServiceLogin::header);
         return client.sendAsync(
-                login.map(value -> HttpRequest.newBuilder(request, (name, said) -> true)
+                login.map(value -> HttpRequest.newBuilder(request, (name, headerValue) -> true)
                                 .setHeader(HEADER, value)
                                 .build())
                         .orElse(request),
@@ -64,7 +64,7 @@ final class ProxiedClient extends AsyncClient {
     }
 
     private Optional<ServiceLogin> login(InetSocketAddress proxy) {
-        PasswordAuthentication known = logins.requestPasswordAuthenticationInstance(
+        PasswordAuthentication known = authenticator.requestPasswordAuthenticationInstance(
                 proxy.getHostString(),
                 proxy.getAddress(),
                 proxy.getPort(),

@@ -15,12 +15,13 @@ public record RemoteText(URI url, Supplier<ServiceLogin> login, HttpCaller calle
     /**
      * Fetches the text.
      *
-     * @param doing the action, for error messages, such as {@code list nodes}
+     * @param action the action, for error messages, such as {@code list nodes}
      * @return fails with an {@link HttpFailure}
      */
-    public CompletableFuture<String> read(String doing) {
+    public CompletableFuture<String> read(String action) {
         try {
-            return caller.json(doing, "GET", url, Optional.empty(), login.get()).thenApply(HttpAnswer::text);
+            return caller.json(action, "GET", url, Optional.empty(), login.get())
+                    .thenApply(HttpAnswer::text);
         } catch (IllegalStateException e) {
             return CompletableFuture.failedFuture(e);
         }

@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /** Parses the {@code Retry-After} header, which has either seconds or a date. */
 final class RetryAfter {
-    private static final int LONGEST_NUMBER = 9;
+    private static final int MAX_DIGITS = 9;
 
     private RetryAfter() {}
 
@@ -20,7 +20,7 @@ final class RetryAfter {
         if (text.isEmpty()) {
             return Optional.empty();
         }
-        if (text.length() <= LONGEST_NUMBER && text.chars().allMatch(c -> c >= '0' && c <= '9')) {
+        if (text.length() <= MAX_DIGITS && text.chars().allMatch(c -> c >= '0' && c <= '9')) {
             return Optional.of(Duration.ofSeconds(Long.parseLong(text)));
         }
         try {

@@ -39,8 +39,8 @@ import javax.net.ssl.SSLHandshakeException;
  */
 public final class RetryingClient extends AsyncClient {
     private static final AdminLog LOG = new AdminLog(RetryingClient.class);
-    private static final Set<String> REPEATABLE = Set.of("GET", "HEAD", "PUT", "DELETE", "OPTIONS");
-    private static final Set<Integer> PASSING = Set.of(429, 500, 502, 503, 504);
+    private static final Set<String> IDEMPOTENT_METHODS = Set.of("GET", "HEAD", "PUT", "DELETE", "OPTIONS");
+    private static final Set<Integer> TRANSIENT_STATUSES = Set.of(429, 500, 502, 503, 504);
     private static final int TOO_MANY_REQUESTS = 429;
 
     private final HttpClient client;
@@ -54,15 +54,15 @@ public final class RetryingClient extends AsyncClient {
      * @param client must not follow redirects, because that would send secrets to other hosts
      * @param ids the source of randomness for backoff jitter
      */
-    public RetryingClient(HttpClient client, Scheduler scheduler, Ids ids, RetryPolicy patience) {
-        this(client, scheduler, ids, patience, false, why -> {});
+    public RetryingClient(HttpClient client, Scheduler scheduler, Ids ids, RetryPolicy policy) {
+        this(client, scheduler, ids, policy, false, reason -> {});
     }
 
     private RetryingClient(
             HttpClient client,
             Scheduler scheduler,
             Ids ids,
-            RetryPolicy patience,
+            RetryPolicy policy,
             boolean anyMethod,
             Consumer<String> listener) {
         if (client.followRedirects() != Redirect.NEVER) {
@@ -71,7 +71,7 @@ public final class RetryingClient extends AsyncClient {
         this.client = client;
         this.scheduler = scheduler;
         this.ids = ids;
-        this.patience = patience;
+        this.patience = policy;
         this.anyMethod = anyMethod;
         this.listener = listener;
     }
@@ -119,8 +119,8 @@ public final class RetryingClient extends AsyncClient {
         private final BodyHandler<T> handler;
         private final Backoff backoff = new Backoff(ids, patience.first(), patience.longest());
         private final CompletableFuture<HttpResponse<T>> result = new CompletableFuture<>();
-        private int tries;
-        private boolean again;
+        private int attempts;
+        private boolean willRetry;
 
         Sending(HttpRequest request, BodyHandler<T> handler) {
             this.request = request;
@@ -131,8 +131,8 @@ public final class RetryingClient extends AsyncClient {
             if (result.isDone()) {
                 return;
             }
-            tries++;
-            again = false;
+            attempts++;
+            willRetry = false;
             CompletableFuture<HttpResponse<T>> answer = client.sendAsync(request, this::subscriber);
             Duration timeout = request.timeout().orElse(patience.timeout());
             CompletableFuture<HttpResponse<T>> either = new CompletableFuture<>();
@@ -161,19 +161,19 @@ public final class RetryingClient extends AsyncClient {
 
         /** Discards the body of a response that will be retried, so that it does not reach the caller's subscriber. */
         private BodySubscriber<T> subscriber(ResponseInfo info) {
-            again = again(info.statusCode(), RetryAfter.of(info.headers(), scheduler.now()));
-            return again ? BodySubscribers.replacing(null) : handler.apply(info);
+            willRetry = shouldRetry(info.statusCode(), RetryAfter.of(info.headers(), scheduler.now()));
+            return willRetry ? BodySubscribers.replacing(null) : handler.apply(info);
         }
 
         private void ended(HttpResponse<T> response, Throwable failure) {
             if (failure != null) {
-                if (tries < patience.tries() && passing(failure)) {
-                    later(words(failure), backoff.next());
+                if (attempts < patience.tries() && isTransient(failure)) {
+                    scheduleRetry(describe(failure), backoff.next());
                 } else {
                     result.completeExceptionally(failure);
                 }
-            } else if (again) {
-                later(
+            } else if (willRetry) {
+                scheduleRetry(
                         ErrorText.status(response.statusCode()),
                         backoff.next(RetryAfter.of(response.headers(), scheduler.now())));
             } else {
@@ -181,24 +181,25 @@ public final class RetryingClient extends AsyncClient {
             }
         }
 
-        private void later(String why, Duration wait) {
+        private void scheduleRetry(String reason, Duration wait) {
             // Log only the host, because the path of a webhook may be a secret.
             LOG.line(
                     Level.FINE,
-                    () -> request.method() + " to " + request.uri().getHost() + ": " + why + "; tried again in "
+                    () -> request.method() + " to " + request.uri().getHost() + ": " + reason + "; tried again in "
                             + wait.toMillis() + " ms");
-            listener.accept(why);
+            listener.accept(reason);
             scheduler.after(wait, this::send);
         }
 
-        private boolean again(int status, Optional<Duration> asked) {
-            return tries < patience.tries()
-                    && (status == TOO_MANY_REQUESTS || PASSING.contains(status) && repeatable())
-                    && asked.filter(wait -> wait.compareTo(patience.longestAsked()) > 0)
+        private boolean shouldRetry(int status, Optional<Duration> retryAfter) {
+            return attempts < patience.tries()
+                    && (status == TOO_MANY_REQUESTS || TRANSIENT_STATUSES.contains(status) && repeatable())
+                    && retryAfter
+                            .filter(wait -> wait.compareTo(patience.longestAsked()) > 0)
                             .isEmpty();
         }
 
-        private boolean passing(Throwable failure) {
+        private boolean isTransient(Throwable failure) {
             if (failure instanceof SSLHandshakeException || !(failure instanceof IOException)) {
                 return false;
             }
@@ -207,12 +208,12 @@ public final class RetryingClient extends AsyncClient {
         }
 
         private boolean repeatable() {
-            return anyMethod || REPEATABLE.contains(request.method().toUpperCase(Locale.ROOT));
+            return anyMethod || IDEMPOTENT_METHODS.contains(request.method().toUpperCase(Locale.ROOT));
         }
     }
 
     /** Describes a failure without the exception's message, which may contain request data. */
-    private static String words(Throwable failure) {
+    private static String describe(Throwable failure) {
         if (failure instanceof ConnectException || failure instanceof HttpConnectTimeoutException) {
             return "no connection";
         }

@@ -30,17 +30,18 @@ final class ServiceLog {
      * @return the same failure
      */
     HttpFailure failed(HttpFailure failure, HttpRequest request) {
-        boolean news = !quiet && !expected(failure, request) && failing.getAndSet(failure.reason()) != failure.reason();
-        LOG.line(news ? Level.WARNING : Level.FINE, failure::getMessage);
+        boolean isNewFailure =
+                !quiet && !expected(failure, request) && failing.getAndSet(failure.reason()) != failure.reason();
+        LOG.line(isNewFailure ? Level.WARNING : Level.FINE, failure::getMessage);
         return failure;
     }
 
     /** Logs a call that succeeded. */
-    void answered(String system, String doing, int status, Duration took) {
+    void succeeded(String system, String action, int status, Duration took) {
         if (failing.getAndSet(null) != null) {
             LOG.line(Level.INFO, () -> system + " works again");
         }
-        LOG.line(Level.FINE, () -> system + ": " + doing + ": " + status + " after " + took.toMillis() + " ms");
+        LOG.line(Level.FINE, () -> system + ": " + action + ": " + status + " after " + took.toMillis() + " ms");
     }
 
     /**

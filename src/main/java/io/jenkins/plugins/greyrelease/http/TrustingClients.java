@@ -18,8 +18,8 @@ public final class TrustingClients {
     private final Supplier<HttpClient.Builder> builders;
     private final Scheduler scheduler;
     private final Ids ids;
-    private final Map<String, RetryingClient> opened = new TreeMap<>();
-    private Object way = "";
+    private final Map<String, RetryingClient> clients = new TreeMap<>();
+    private Object settings = "";
 
     /** @param builders supplies client builders that have the proxy configured */
     public TrustingClients(Supplier<HttpClient.Builder> builders, Scheduler scheduler, Ids ids) {
@@ -31,21 +31,21 @@ public final class TrustingClients {
     /**
      * Clears the cache if the connection settings have changed.
      *
-     * @param byWay the connection settings, such as a proxy
+     * @param newSettings the connection settings, such as a proxy
      * @return whether the cache was cleared
      */
-    public synchronized boolean forgotten(Object byWay) {
-        if (way.equals(byWay)) {
+    public synchronized boolean clearIfChanged(Object newSettings) {
+        if (settings.equals(newSettings)) {
             return false;
         }
-        way = byWay;
-        opened.clear();
+        settings = newSettings;
+        clients.clear();
         return true;
     }
 
     /** @param authority additional CA certificates in PEM format; empty to trust only the default CAs */
     public synchronized RetryingClient trusting(Optional<String> authority) {
-        return opened.computeIfAbsent(
+        return clients.computeIfAbsent(
                 authority.orElse(""),
                 same -> new RetryingClient(
                         LiveClients.of(builders.get(), authority), scheduler, ids, RetryPolicy.USUAL));

@@ -9,11 +9,11 @@ public interface BlobReader extends AutoCloseable {
     /**
      * Reads the next bytes.
      *
-     * @param most at least 1
-     * @return {@code most} bytes, fewer only at the end of the blob, and none after the end; fails with
+     * @param maxBytes at least 1
+     * @return {@code maxBytes} bytes, fewer only at the end of the blob, and none after the end; fails with
      *     {@link io.jenkins.plugins.greyrelease.http.HttpFailure}
      */
-    CompletableFuture<ByteBuffer> next(int most);
+    CompletableFuture<ByteBuffer> next(int maxBytes);
 
     /** Aborts the read. Has no effect if the blob was read to the end. */
     @Override

@@ -12,11 +12,11 @@ import java.util.regex.Pattern;
  * @param hex 64 or 128 lower-case hex digits
  */
 public record Digest(String algorithm, String hex) {
-    private static final Pattern SHAPE = Pattern.compile("sha256:[0-9a-f]{64}|sha512:[0-9a-f]{128}");
-    private static final int SHORT = 12;
+    private static final Pattern PATTERN = Pattern.compile("sha256:[0-9a-f]{64}|sha512:[0-9a-f]{128}");
+    private static final int SHORT_LENGTH = 12;
 
     public Digest {
-        if (!SHAPE.matcher(algorithm + ":" + hex).matches()) {
+        if (!PATTERN.matcher(algorithm + ":" + hex).matches()) {
             throw new IllegalArgumentException("'" + algorithm + ":" + hex
                     + "' is no digest; wanted are sha256: and 64 hex digits, or sha512: and 128");
         }
@@ -34,7 +34,7 @@ public record Digest(String algorithm, String hex) {
 
     /** Whether the text is a valid digest. */
     public static boolean is(String text) {
-        return SHAPE.matcher(text).matches();
+        return PATTERN.matcher(text).matches();
     }
 
     public static Digest sha256(byte[] bytes) {
@@ -43,7 +43,7 @@ public record Digest(String algorithm, String hex) {
     }
 
     /** A new {@code MessageDigest} for this digest's algorithm. */
-    public MessageDigest computation() {
+    public MessageDigest newMessageDigest() {
         return Hashes.digest(algorithm.equals("sha256") ? "SHA-256" : "SHA-512");
     }
 
@@ -53,8 +53,8 @@ public record Digest(String algorithm, String hex) {
     }
 
     /** The first twelve hex digits, for tables and progress messages. */
-    public String shown() {
-        return hex.substring(0, SHORT);
+    public String abbreviated() {
+        return hex.substring(0, SHORT_LENGTH);
     }
 
     @Override

@@ -22,11 +22,11 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class FileTrees {
     /** The cache limit: about 30 MB, enough for a dozen typical base images. */
-    private static final int MOST_NAMES = 250_000;
+    private static final int MAX_NAMES = 250_000;
 
-    private static final int PIECE = 256 * 1024;
+    private static final int CHUNK_SIZE = 256 * 1024;
 
-    private final Map<List<Digest>, CompletableFuture<FileTree>> known = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<List<Digest>, CompletableFuture<FileTree>> cache = new LinkedHashMap<>(16, 0.75f, true);
 
     /**
      * The file tree of an image.
@@ -36,25 +36,25 @@ public final class FileTrees {
      */
     public CompletableFuture<FileTree> of(Registry registry, String repository, List<Descriptor> layers) {
         List<Descriptor> own =
-                layers.stream().filter(layer -> !layer.elsewhere()).toList();
+                layers.stream().filter(layer -> !layer.isForeign()).toList();
         List<Digest> digests = own.stream().map(Descriptor::digest).toList();
         CompletableFuture<FileTree> tree;
         int below = own.size();
-        synchronized (known) {
-            CompletableFuture<FileTree> there = known.get(digests);
-            if (there != null) {
-                return there;
+        synchronized (cache) {
+            CompletableFuture<FileTree> cached = cache.get(digests);
+            if (cached != null) {
+                return cached;
             }
             tree = CompletableFuture.completedFuture(new FileTree());
             while (below > 0) {
-                CompletableFuture<FileTree> lower = known.get(digests.subList(0, --below));
+                CompletableFuture<FileTree> lower = cache.get(digests.subList(0, --below));
                 if (lower != null) {
                     tree = lower;
                     break;
                 }
             }
             CompletableFuture<FileTree> result = new CompletableFuture<>();
-            known.put(List.copyOf(digests), result);
+            cache.put(List.copyOf(digests), result);
             for (Descriptor layer : own.subList(below, own.size())) {
                 tree = tree.thenCompose(lower -> new Reading(registry, repository, layer, lower).run());
             }
@@ -64,9 +64,9 @@ public final class FileTrees {
     }
 
     private void ended(List<Digest> digests, CompletableFuture<FileTree> result, FileTree read, Throwable failure) {
-        synchronized (known) {
+        synchronized (cache) {
             if (failure != null) {
-                known.remove(digests);
+                cache.remove(digests);
             }
         }
         if (failure != null) {
@@ -74,17 +74,17 @@ public final class FileTrees {
             return;
         }
         result.complete(read);
-        synchronized (known) {
-            forget(digests);
+        synchronized (cache) {
+            evict(digests);
         }
     }
 
     /** Evicts the least recently used trees first. */
-    private void forget(List<Digest> newest) {
-        int names = known.values().stream().mapToInt(FileTrees::size).sum();
+    private void evict(List<Digest> newest) {
+        int names = cache.values().stream().mapToInt(FileTrees::size).sum();
         Iterator<Map.Entry<List<Digest>, CompletableFuture<FileTree>>> oldest =
-                known.entrySet().iterator();
-        while (names > MOST_NAMES && oldest.hasNext()) {
+                cache.entrySet().iterator();
+        while (names > MAX_NAMES && oldest.hasNext()) {
             Map.Entry<List<Digest>, CompletableFuture<FileTree>> each = oldest.next();
             if (each.getValue().isDone() && !each.getKey().equals(newest)) {
                 names -= size(each.getValue());
@@ -121,7 +121,7 @@ public final class FileTrees {
                 bytes.close();
                 names.close();
             });
-            Futures.onSuccess(bytes.openAt(0), result, opened -> readOn());
+            Futures.onSuccess(bytes.openAt(0), result, opened -> readChunks());
             return result;
         }
 
@@ -129,13 +129,13 @@ public final class FileTrees {
          * Consumes chunks that are already available in a loop rather than recursively, so that the stack does not
          * grow.
          */
-        private void readOn() {
+        private void readChunks() {
             while (!result.isDone()) {
-                CompletableFuture<ByteBuffer> next = bytes.next(PIECE);
+                CompletableFuture<ByteBuffer> next = bytes.next(CHUNK_SIZE);
                 if (!next.isDone()) {
-                    next.whenComplete((piece, failure) -> {
-                        take(piece, failure);
-                        readOn();
+                    next.whenComplete((chunk, failure) -> {
+                        take(chunk, failure);
+                        readChunks();
                     });
                     return;
                 }
@@ -143,7 +143,7 @@ public final class FileTrees {
             }
         }
 
-        private void take(ByteBuffer piece, Throwable failure) {
+        private void take(ByteBuffer chunk, Throwable failure) {
             if (failure != null) {
                 result.completeExceptionally(
                         failure.getCause() instanceof WrongBytesException
@@ -152,8 +152,8 @@ public final class FileTrees {
                 return;
             }
             try {
-                position += piece.remaining();
-                names.take(piece);
+                position += chunk.remaining();
+                names.take(chunk);
                 if (position == layer.size()) {
                     result.complete(names.onto(below));
                 }
@@ -165,11 +165,11 @@ public final class FileTrees {
             }
         }
 
-        private HttpFailure broken(String why) {
+        private HttpFailure broken(String reason) {
             return HttpFailure.unexpected(
                     "registry " + registry.name(),
                     "read which folders layer " + layer.digest() + " of " + repository + " has",
-                    why,
+                    reason,
                     "delete the image there and push it again, or build on another one");
         }
     }

@@ -14,20 +14,20 @@ import java.util.regex.Pattern;
  * @param digest identifies the image exactly
  */
 public record ImageRef(String registry, String repository, Optional<String> tag, Optional<Digest> digest) {
-    private static final String USUAL_REGISTRY = "docker.io";
+    private static final String DEFAULT_REGISTRY = "docker.io";
     private static final Pattern HOST =
             Pattern.compile("(?:[a-zA-Z0-9](?:[a-zA-Z0-9.-]*[a-zA-Z0-9])?|\\[[0-9a-fA-F:]+])(?::\\d{1,5})?");
-    private static final int LONGEST = 255;
+    private static final int MAX_REPOSITORY_LENGTH = 255;
 
     public ImageRef {
         String whole = registry + "/" + repository;
         check(HOST.matcher(registry).matches(), whole, "'" + registry + "' is no host");
         check(
-                NamePatterns.REPOSITORY.matcher(repository).matches() && repository.length() <= LONGEST,
+                NamePatterns.REPOSITORY.matcher(repository).matches() && repository.length() <= MAX_REPOSITORY_LENGTH,
                 whole,
                 "'" + repository
                         + "' is no repository: lower-case letters, digits and '.', '_', '-' between them, parts"
-                        + " with '/', at most " + LONGEST);
+                        + " with '/', at most " + MAX_REPOSITORY_LENGTH);
         check(
                 tag.isEmpty() || NamePatterns.TAG.matcher(tag.get()).matches(),
                 whole,
@@ -60,10 +60,10 @@ public record ImageRef(String registry, String repository, Optional<String> tag,
         int slash = rest.indexOf('/');
         String first = slash < 0 ? "" : rest.substring(0, slash);
         if (!isHost(first)) {
-            return new ImageRef(USUAL_REGISTRY, slash < 0 ? "library/" + rest : rest, tag, digest);
+            return new ImageRef(DEFAULT_REGISTRY, slash < 0 ? "library/" + rest : rest, tag, digest);
         }
         String repository = rest.substring(slash + 1);
-        boolean official = first.equals(USUAL_REGISTRY) && repository.indexOf('/') < 0;
+        boolean official = first.equals(DEFAULT_REGISTRY) && repository.indexOf('/') < 0;
         return new ImageRef(first, official ? "library/" + repository : repository, tag, digest);
     }
 

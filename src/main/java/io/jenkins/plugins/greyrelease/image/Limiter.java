@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 public final class Limiter {
     private final Queue<Runnable> waiting = new ArrayDeque<>();
     /** The number of unhandled requests to start queued tasks. Above 0, a thread is draining the queue. */
-    private final AtomicInteger calls = new AtomicInteger();
+    private final AtomicInteger drainRequests = new AtomicInteger();
 
     private int free;
 
@@ -37,27 +37,27 @@ public final class Limiter {
      * @return the task's result. If the caller completes this future exceptionally, a running task fails too, and a
      *     queued task never starts
      */
-    public <T> CompletableFuture<T> run(Supplier<CompletableFuture<T>> something) {
+    public <T> CompletableFuture<T> run(Supplier<CompletableFuture<T>> task) {
         CompletableFuture<T> result = new CompletableFuture<>();
-        Runnable begin = () -> {
+        Runnable start = () -> {
             if (result.isDone()) {
                 ended();
                 return;
             }
-            CompletableFuture<T> begun = Futures.attempt(something);
-            begun.whenComplete((value, failure) -> {
+            CompletableFuture<T> started = Futures.attempt(task);
+            started.whenComplete((value, failure) -> {
                 ended();
                 Futures.complete(result, value, failure);
             });
             result.exceptionally(failure -> {
-                begun.completeExceptionally(failure);
+                started.completeExceptionally(failure);
                 return null;
             });
         };
         synchronized (this) {
-            waiting.add(begin);
+            waiting.add(start);
         }
-        beginAll();
+        drain();
         return result;
     }
 
@@ -74,20 +74,20 @@ public final class Limiter {
         synchronized (this) {
             free++;
         }
-        beginAll();
+        drain();
     }
 
     /** Starts queued tasks. If another call is already draining the queue, that call does the work. */
-    private void beginAll() {
-        if (calls.getAndIncrement() > 0) {
+    private void drain() {
+        if (drainRequests.getAndIncrement() > 0) {
             return;
         }
-        int answered = 1;
-        while (answered != 0) {
+        int handled = 1;
+        while (handled != 0) {
             for (Runnable next = next(); next != null; next = next()) {
                 next.run();
             }
-            answered = calls.addAndGet(-answered);
+            handled = drainRequests.addAndGet(-handled);
         }
     }
 

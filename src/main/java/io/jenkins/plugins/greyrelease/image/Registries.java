@@ -69,21 +69,25 @@ public final class Registries {
     /**
      * Returns the same registries with a listener for retries.
      *
-     * @param listener receives the name of the registry and the reason, see {@link Registry#telling}
+     * @param listener receives the name of the registry and the reason, see {@link Registry#withRetryListener}
      */
-    public Registries telling(BiConsumer<String, String> listener) {
+    public Registries withRetryListener(BiConsumer<String, String> listener) {
         return new Registries(
                 members.stream().map(each -> telling(each, listener)).toList(),
                 host -> others.apply(host)
-                        .map(registry -> registry.telling(why -> listener.accept(registry.name(), why))),
+                        .map(registry ->
+                                registry.withRetryListener(reason -> listener.accept(registry.name(), reason))),
                 (member, credentials) -> telling(accounts.apply(member, credentials), listener),
                 trees);
     }
 
     private static Member telling(Member member, BiConsumer<String, String> listener) {
-        Consumer<String> own = why -> listener.accept(member.name(), why);
+        Consumer<String> own = reason -> listener.accept(member.name(), reason);
         return new Member(
-                member.spec(), member.registry().telling(own), member.client().telling(own), member.login());
+                member.spec(),
+                member.registry().withRetryListener(own),
+                member.client().telling(own),
+                member.login());
     }
 
     /** All registries, in configuration order. */

@@ -25,7 +25,7 @@ public interface Registry {
      * @param listener receives a short reason, on any thread, each time that a request is retried after an error or a
      *     timeout
      */
-    default Registry telling(Consumer<String> listener) {
+    default Registry withRetryListener(Consumer<String> listener) {
         return this;
     }
 

@@ -56,7 +56,7 @@ public final class SignedImage {
                         image,
                         Json.readTree(Base64.getUrlDecoder().decode(payload)).at("/targetArtifact/digest"));
             }
-            return names(image, inside(layer).at("/targetArtifact/digest"));
+            return names(image, cosePayload(layer).at("/targetArtifact/digest"));
         } catch (IOException | IllegalArgumentException e) {
             // A layer with invalid JSON or Base64 is not a signature of this image.
             return false;
@@ -87,7 +87,7 @@ public final class SignedImage {
     }
 
     /** Extracts the payload from a COSE envelope, which is binary but contains the signed JSON text verbatim. */
-    private static JsonNode inside(byte[] envelope) throws IOException {
+    private static JsonNode cosePayload(byte[] envelope) throws IOException {
         int start = new String(envelope, StandardCharsets.ISO_8859_1).indexOf(NOTARY_PAYLOAD);
         if (start < 0) {
             return MissingNode.getInstance();

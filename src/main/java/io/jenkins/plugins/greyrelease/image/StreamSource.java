@@ -36,11 +36,11 @@ public record StreamSource(Opener opener, Executor executor) implements BlobSour
 
     private record Reader(InputStream stream, Executor executor) implements BlobReader {
         @Override
-        public CompletableFuture<ByteBuffer> next(int most) {
+        public CompletableFuture<ByteBuffer> next(int maxBytes) {
             return CompletableFuture.supplyAsync(
                     () -> {
                         try {
-                            return ByteBuffer.wrap(stream.readNBytes(most));
+                            return ByteBuffer.wrap(stream.readNBytes(maxBytes));
                         } catch (IOException e) {
                             throw new UncheckedIOException(e);
                         }

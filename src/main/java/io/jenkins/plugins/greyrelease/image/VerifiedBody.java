@@ -15,12 +15,12 @@ public final class VerifiedBody {
     private BlobReader reader;
     private long position;
     private long hashed;
-    private boolean proven;
+    private boolean verified;
 
     public VerifiedBody(Descriptor blob, BlobSource source) {
         this.blob = blob;
         this.source = source;
-        this.computed = blob.digest().computation();
+        this.computed = blob.digest().newMessageDigest();
     }
 
     /** The bytes do not match the digest. */
@@ -47,24 +47,24 @@ public final class VerifiedBody {
     }
 
     /** The next bytes, as {@link BlobReader#next}; fails with {@link WrongBytesException}. */
-    public CompletableFuture<ByteBuffer> next(int most) {
-        return reader.next(most).thenApply(bytes -> {
+    public CompletableFuture<ByteBuffer> next(int maxBytes) {
+        return reader.next(maxBytes).thenApply(bytes -> {
             int known = (int) Math.min(bytes.remaining(), hashed - position);
             computed.update(bytes.slice(known, bytes.remaining() - known));
             hashed += bytes.remaining() - known;
             position += bytes.remaining();
             boolean atEnd = hashed == blob.size();
-            boolean tooShort = bytes.remaining() < most && position < blob.size();
-            if (hashed > blob.size() || tooShort || atEnd && !right()) {
+            boolean tooShort = bytes.remaining() < maxBytes && position < blob.size();
+            if (hashed > blob.size() || tooShort || atEnd && !matchesDigest()) {
                 throw new WrongBytesException(blob);
             }
             return bytes;
         });
     }
 
-    private boolean right() {
-        proven = proven || blob.digest().equalTo(computed);
-        return proven;
+    private boolean matchesDigest() {
+        verified = verified || blob.digest().equalTo(computed);
+        return verified;
     }
 
     public void close() {

@@ -22,11 +22,11 @@ final class FieldValues {
     /**
      * Converts the fields of a new Jira Cloud ticket, where long text fields need documents.
      *
-     * @param known the field definitions that Jira lists
+     * @param definitions the field definitions that Jira lists
      */
-    static Map<String, Object> created(Map<String, Object> given, JsonNode known) {
+    static Map<String, Object> forCreate(Map<String, Object> given, JsonNode definitions) {
         Map<String, Object> values = new LinkedHashMap<>(given);
-        known.forEach(field -> values.computeIfPresent(
+        definitions.forEach(field -> values.computeIfPresent(
                 field.path("id").asText(), (id, value) -> text(value, field.path("schema"), true)));
         return values;
     }
@@ -39,7 +39,7 @@ final class FieldValues {
      * @param screen the transition's field definitions
      * @throws JiraException if a value is not allowed
      */
-    static Map<String, Object> moved(Map<String, Object> given, JsonNode screen, boolean cloud) {
+    static Map<String, Object> forTransition(Map<String, Object> given, JsonNode screen, boolean cloud) {
         Map<String, Object> values = new LinkedHashMap<>();
         screen.properties().forEach(field -> of(given, field)
                 .ifPresent(value -> values.put(field.getKey(), value(value, field.getValue(), cloud))));

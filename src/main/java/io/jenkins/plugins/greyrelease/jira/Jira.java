@@ -33,24 +33,28 @@ public final class Jira {
 
     private final String url;
     private final JiraCalls calls;
-    private final KeyedMutex turns;
+    private final KeyedMutex commentLocks;
     private final boolean publicComments;
     /** The base URL of the ticket pages in the web UI. */
-    private volatile String pages;
+    private volatile String webUrl;
 
     /**
      * @param url an HTTP or HTTPS URL, including Jira's context path if any; a trailing slash is ignored
      * @param login supplies the credentials for each request; must not block for long
-     * @param turns shared by all clients that write comments to this server
+     * @param commentLocks shared by all clients that write comments to this server
      * @param publicComments whether service desk customers may read the comments that runs post
      */
     public Jira(
-            String url, Supplier<ServiceLogin> login, RetryingClient client, KeyedMutex turns, boolean publicComments) {
+            String url,
+            Supplier<ServiceLogin> login,
+            RetryingClient client,
+            KeyedMutex commentLocks,
+            boolean publicComments) {
         this.url = url.replaceFirst("/+$", "");
         this.calls = new JiraCalls(this.url, login, new HttpCaller("Jira", client));
-        this.turns = turns;
+        this.commentLocks = commentLocks;
         this.publicComments = publicComments;
-        this.pages = this.url;
+        this.webUrl = this.url;
     }
 
     /** Creates a client that does not share its comment lock with other clients. */
@@ -63,7 +67,7 @@ public final class Jira {
         return calls.json(false, "read what it is", "GET", "/serverInfo", Optional.empty())
                 .thenApply(info -> {
                     if (url.contains(GATEWAY)) {
-                        pages = info.path("baseUrl").asText(url);
+                        webUrl = info.path("baseUrl").asText(url);
                     }
                     return "Cloud".equals(info.path("deploymentType").asText());
                 });
@@ -100,7 +104,7 @@ public final class Jira {
     }
 
     /** The newest ticket of a project that has this label. */
-    public CompletableFuture<Optional<Ticket>> labelled(boolean cloud, String project, String label) {
+    public CompletableFuture<Optional<Ticket>> findByLabel(boolean cloud, String project, String label) {
         String jql = "project = \"" + project + "\" AND labels = \"" + label + "\" ORDER BY created DESC";
         CompletableFuture<Found> found = calls.send(
                 cloud,
@@ -118,7 +122,7 @@ public final class Jira {
      */
     public CompletableFuture<Ticket> create(
             boolean cloud, String project, String summary, String type, String label, Map<String, Object> fields) {
-        return written(cloud, fields)
+        return convertFields(cloud, fields)
                 .thenCompose(written -> {
                     Map<String, Object> all = new LinkedHashMap<>(written);
                     all.put("project", Map.of("key", project));
@@ -143,23 +147,23 @@ public final class Jira {
                 .thenCompose(created -> ticket(cloud, created.getKey()));
     }
 
-    private CompletableFuture<Map<String, Object>> written(boolean cloud, Map<String, Object> fields) {
+    private CompletableFuture<Map<String, Object>> convertFields(boolean cloud, Map<String, Object> fields) {
         return cloud && fields.values().stream().anyMatch(CharSequence.class::isInstance)
                 ? calls.json(true, "read which fields it has", "GET", "/field", Optional.empty())
-                        .thenApply(known -> FieldValues.created(fields, known))
+                        .thenApply(known -> FieldValues.forCreate(fields, known))
                 : CompletableFuture.completedFuture(fields);
     }
 
     /**
      * Transitions a ticket. Does nothing if the ticket already has the target status.
      *
-     * @param wanted the name or ID of a transition, or the name of its target status
+     * @param target the name or ID of a transition, or the name of its target status
      * @param fields values by field ID or name; only those that the transition accepts are sent
      * @return the updated ticket
      */
     public CompletableFuture<Ticket> transition(
-            boolean cloud, Ticket ticket, String wanted, Map<String, Object> fields) {
-        if (ticket.status().equalsIgnoreCase(wanted)) {
+            boolean cloud, Ticket ticket, String target, Map<String, Object> fields) {
+        if (ticket.status().equalsIgnoreCase(target)) {
             return CompletableFuture.completedFuture(ticket);
         }
         return calls.json(
@@ -168,16 +172,17 @@ public final class Jira {
                         "GET",
                         "/issue/" + ticket.key() + "/transitions?expand=transitions.fields",
                         Optional.empty())
-                .thenCompose(all -> make(cloud, ticket, chosen(ticket, wanted, all.path("transitions")), fields));
+                .thenCompose(all -> applyTransition(
+                        cloud, ticket, findTransition(ticket, target, all.path("transitions")), fields));
     }
 
-    private static JsonNode chosen(Ticket ticket, String wanted, JsonNode allowed) {
+    private static JsonNode findTransition(Ticket ticket, String target, JsonNode allowed) {
         return Json.elements(allowed)
-                .filter(each -> wanted.equals(each.path("id").asText())
-                        || wanted.equalsIgnoreCase(each.path("name").asText())
-                        || wanted.equalsIgnoreCase(each.path("to").path("name").asText()))
+                .filter(each -> target.equals(each.path("id").asText())
+                        || target.equalsIgnoreCase(each.path("name").asText())
+                        || target.equalsIgnoreCase(each.path("to").path("name").asText()))
                 .findFirst()
-                .orElseThrow(() -> new JiraException("the transition '" + wanted + "' of " + ticket.key()
+                .orElseThrow(() -> new JiraException("the transition '" + target + "' of " + ticket.key()
                         + " is not allowed from status '" + ticket.status() + "': the account may "
                         + Json.elements(allowed)
                                 .map(each -> "'" + each.path("name").asText() + "' ("
@@ -185,19 +190,20 @@ public final class Jira {
                                 .collect(Collectors.joining(", "))));
     }
 
-    private CompletableFuture<Ticket> make(boolean cloud, Ticket ticket, JsonNode chosen, Map<String, Object> fields) {
-        Map<String, Object> made = new LinkedHashMap<>();
-        made.put("transition", Map.of("id", chosen.path("id").asText()));
-        Map<String, Object> values = FieldValues.moved(fields, chosen.path("fields"), cloud);
+    private CompletableFuture<Ticket> applyTransition(
+            boolean cloud, Ticket ticket, JsonNode chosen, Map<String, Object> fields) {
+        Map<String, Object> body = new LinkedHashMap<>();
+        body.put("transition", Map.of("id", chosen.path("id").asText()));
+        Map<String, Object> values = FieldValues.forTransition(fields, chosen.path("fields"), cloud);
         if (!values.isEmpty()) {
-            made.put("fields", values);
+            body.put("fields", values);
         }
         return calls.json(
                         cloud,
                         "make transition '" + chosen.path("name").asText() + "' of " + ticket.key(),
                         "POST",
                         "/issue/" + ticket.key() + "/transitions",
-                        Optional.of(made))
+                        Optional.of(body))
                 .exceptionally(failure -> {
                     String missing = FieldValues.missing(fields, chosen.path("fields"));
                     if (Causes.of(failure) instanceof HttpFailure http
@@ -219,7 +225,7 @@ public final class Jira {
      * @param page the URL of the run's page; empty if there is none
      * @return the comment's last update time, by Jira's clock
      */
-    public CompletableFuture<Instant> tell(boolean cloud, String key, String run, String page, String text) {
+    public CompletableFuture<Instant> appendComment(boolean cloud, String key, String run, String page, String text) {
         TicketLink.Said line = new TicketLink.Said(calls.scheduler().now().toString(), text);
         return tell(cloud, key, run, page, List.of(line));
     }
@@ -229,8 +235,8 @@ public final class Jira {
      */
     public CompletableFuture<Instant> tell(
             boolean cloud, String key, String run, String page, List<TicketLink.Said> lines) {
-        return turns.next(
-                key + "\n" + run, () -> new RunComments(calls, cloud, publicComments).tell(key, run, page, lines));
+        return commentLocks.enqueue(
+                key + "\n" + run, () -> new RunComments(calls, cloud, publicComments).append(key, run, page, lines));
     }
 
     private Ticket ticket(Issue issue) {
@@ -242,6 +248,6 @@ public final class Jira {
                 .filter("done"::equals)
                 .isPresent();
         return new Ticket(
-                issue.getKey(), Objects.toString(status.getName(), ""), closed, pages + "/browse/" + issue.getKey());
+                issue.getKey(), Objects.toString(status.getName(), ""), closed, webUrl + "/browse/" + issue.getKey());
     }
 }

@@ -45,10 +45,10 @@ record JiraCalls(String url, Supplier<ServiceLogin> login, HttpCaller caller) {
      * Makes a call. If the generated client cannot parse the response, its error is converted to an
      * {@link HttpFailure}.
      *
-     * @param doing describes the operation in error messages, such as {@code read CHG-12}
+     * @param operation describes the operation in error messages, such as {@code read CHG-12}
      */
-    <T> CompletableFuture<T> send(boolean cloud, String doing, Call<T> call) {
-        return answered(doing, () -> call.from(new IssueApi(client(doing, version(cloud)))));
+    <T> CompletableFuture<T> send(boolean cloud, String operation, Call<T> call) {
+        return withErrorMapping(operation, () -> call.from(new IssueApi(client(operation, version(cloud)))));
     }
 
     /**
@@ -58,10 +58,11 @@ record JiraCalls(String url, Supplier<ServiceLogin> login, HttpCaller caller) {
      * @return a missing node if the response has no body
      */
     CompletableFuture<JsonNode> json(
-            boolean cloud, String doing, String method, String path, Optional<Map<String, Object>> body) {
+            boolean cloud, String operation, String method, String path, Optional<Map<String, Object>> body) {
         URI uri = URI.create(url + "/rest/api/" + version(cloud) + path);
-        return answered(doing, () -> caller.json(doing, method, uri, body.map(JiraCalls::written), login.get())
-                .thenApply(JiraCalls::read));
+        return withErrorMapping(
+                operation, () -> caller.json(operation, method, uri, body.map(JiraCalls::serialize), login.get())
+                        .thenApply(JiraCalls::read));
     }
 
     private static JsonNode read(HttpAnswer reply) {
@@ -72,7 +73,7 @@ record JiraCalls(String url, Supplier<ServiceLogin> login, HttpCaller caller) {
         }
     }
 
-    private static byte[] written(Map<String, Object> body) {
+    private static byte[] serialize(Map<String, Object> body) {
         try {
             return MAPPER.writeValueAsBytes(body);
         } catch (JsonProcessingException e) {
@@ -89,18 +90,18 @@ record JiraCalls(String url, Supplier<ServiceLogin> login, HttpCaller caller) {
         CompletableFuture<T> call() throws ApiException;
     }
 
-    private <T> CompletableFuture<T> answered(String doing, Begin<T> begin) {
-        CompletableFuture<T> answer;
+    private <T> CompletableFuture<T> withErrorMapping(String operation, Begin<T> starter) {
+        CompletableFuture<T> response;
         try {
-            answer = begin.call();
+            response = starter.call();
         } catch (ApiException e) {
-            answer = CompletableFuture.failedFuture(e);
+            response = CompletableFuture.failedFuture(e);
         } catch (IllegalStateException e) {
             // the credentials are unavailable
-            answer = CompletableFuture.failedFuture(
-                    new HttpFailure(caller.system(), doing, Reason.UNAUTHORIZED, 0, e.getMessage(), ""));
+            response = CompletableFuture.failedFuture(
+                    new HttpFailure(caller.system(), operation, Reason.UNAUTHORIZED, 0, e.getMessage(), ""));
         }
-        return answer.exceptionally(failure -> {
+        return response.exceptionally(failure -> {
             Throwable cause = Causes.of(failure);
             if (cause instanceof HttpFailure known) {
                 throw known;
@@ -108,14 +109,14 @@ record JiraCalls(String url, Supplier<ServiceLogin> login, HttpCaller caller) {
             // omit the parser's exception, because it quotes the response
             throw HttpFailure.unexpected(
                     caller.system(),
-                    doing,
+                    operation,
                     "the answer is none of Jira's",
                     "is this the right address, or a proxy's page?");
         });
     }
 
-    private ApiClient client(String doing, int version) {
-        GeneratedTransport transport = new GeneratedTransport(caller, login, doing);
+    private ApiClient client(String operation, int version) {
+        GeneratedTransport transport = new GeneratedTransport(caller, login, operation);
         return new ApiClient(null, MAPPER, url + "/rest/api/" + version) {
             @Override
             public HttpClient getHttpClient() {

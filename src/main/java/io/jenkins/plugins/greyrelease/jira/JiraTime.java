@@ -8,7 +8,7 @@ import java.time.format.DateTimeParseException;
 
 /** Parses Jira timestamps such as {@code 2026-01-05T08:00:03.123+0000}. */
 final class JiraTime {
-    private static final DateTimeFormatter FORM = new DateTimeFormatterBuilder()
+    private static final DateTimeFormatter FORMAT = new DateTimeFormatterBuilder()
             .append(DateTimeFormatter.ISO_LOCAL_DATE_TIME)
             .optionalStart()
             .appendOffset("+HH:MM", "Z")
@@ -23,7 +23,7 @@ final class JiraTime {
     /** @throws JiraException if the text is null or not a valid timestamp */
     static Instant read(String text) {
         try {
-            return OffsetDateTime.parse(String.valueOf(text), FORM).toInstant();
+            return OffsetDateTime.parse(String.valueOf(text), FORMAT).toInstant();
         } catch (DateTimeParseException e) {
             throw new JiraException("Jira says '" + text + "' where a time should be; is this the right address?", e);
         }

@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param email empty if the plugin's account may not see it
  * @param shown the display name, which users can choose themselves
  */
-public record JiraUser(String id, String name, String email, String shown) {
+public record JiraUser(String id, String name, String email, String displayName) {
     static JiraUser of(User user) {
         User known = user == null ? new User() : user;
         String name = Objects.toString(known.getName(), "");

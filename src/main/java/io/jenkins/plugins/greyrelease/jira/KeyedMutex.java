@@ -14,14 +14,14 @@ public final class KeyedMutex {
     /**
      * Runs a task after all earlier tasks with the same key have completed, successfully or not.
      *
-     * @param what the key
+     * @param key the key
      */
-    <T> CompletableFuture<T> next(String what, Supplier<CompletableFuture<T>> task) {
+    <T> CompletableFuture<T> enqueue(String key, Supplier<CompletableFuture<T>> task) {
         CompletableFuture<T> end = new CompletableFuture<>();
-        CompletableFuture<?> before = last.put(what, end);
+        CompletableFuture<?> before = last.put(key, end);
         CompletableFuture<?> free = before == null ? CompletableFuture.completedFuture(null) : before;
         free.handle((value, failure) -> null).thenCompose(over -> task.get()).whenComplete((value, failure) -> {
-            last.remove(what, end);
+            last.remove(key, end);
             Futures.complete(end, value, Causes.of(failure));
         });
         return end;

@@ -14,17 +14,17 @@ import java.util.concurrent.CompletableFuture;
 
 /** A ticket that is linked to a run. Collects the run's events and writes them to the run's comment. */
 final class LinkedTicket extends RunFollower {
-    private static final int REMEMBERED = 500;
+    private static final int MAX_REPORTED_IDS = 500;
 
     private final Tickets tickets;
-    private final RecentIds told;
+    private final RecentIds reportedIds;
     private TicketLink link;
 
     LinkedTicket(TicketLink link, Tickets tickets) {
         super(tickets);
         this.link = link;
         this.tickets = tickets;
-        this.told = new RecentIds(REMEMBERED, link.told());
+        this.reportedIds = new RecentIds(MAX_REPORTED_IDS, link.told());
     }
 
     @Override
@@ -43,7 +43,7 @@ final class LinkedTicket extends RunFollower {
     }
 
     /** Called when the same run links the ticket again. */
-    void again(TicketLink newer) {
+    void relink(TicketLink newer) {
         link = link.with(newer);
         save();
     }
@@ -65,13 +65,13 @@ final class LinkedTicket extends RunFollower {
     }
 
     @Override
-    protected void hear(Notice notice) {
-        if (told.add(notice.id())) {
-            say(new Said(notice.at().toString(), words(notice)));
+    protected void onNotice(Notice notice) {
+        if (reportedIds.add(notice.id())) {
+            addLine(new Said(notice.at().toString(), describe(notice)));
         }
     }
 
-    private static String words(Notice notice) {
+    private static String describe(Notice notice) {
         boolean whole = notice.kind() == Notice.Kind.ENDED || notice.clusters().isEmpty();
         return notice.release().map(release -> release.app() + " ").orElse("")
                 // avoid brackets, which Jira Data Center renders as a link
@@ -79,16 +79,16 @@ final class LinkedTicket extends RunFollower {
                 + notice.text();
     }
 
-    private void say(Said line) {
-        link = link.with(line, told.ids());
+    private void addLine(Said line) {
+        link = link.with(line, reportedIds.ids());
         save();
-        plan();
+        scheduleWrite();
     }
 
     @Override
     protected void noteEnd(boolean success, String how) {
         link = link.with(success ? End.SUCCESS : End.FAILURE);
-        say(new Said(tickets.scheduler().now().toString(), "the run has ended: " + how));
+        addLine(new Said(tickets.scheduler().now().toString(), "the run has ended: " + how));
     }
 
     @Override
@@ -105,23 +105,24 @@ final class LinkedTicket extends RunFollower {
     protected CompletableFuture<Attempt> write() {
         Optional<Jira> jira = tickets.jira().get();
         if (jira.isEmpty()) {
-            return CompletableFuture.completedFuture(inVain(new JiraException("no Jira is configured any more")));
+            return CompletableFuture.completedFuture(
+                    failedAttempt(new JiraException("no Jira is configured any more")));
         }
         List<Said> lines = link.waiting();
         String due = link.due();
         return jira.get()
                 .isCloud()
-                .handle((cloud, unknown) -> unknown == null
+                .handle((cloud, failure) -> failure == null
                         ? write(jira.get(), cloud, lines, due)
-                        : CompletableFuture.completedFuture(inVain(unknown)))
+                        : CompletableFuture.completedFuture(failedAttempt(failure)))
                 .thenCompose(attempt -> attempt);
     }
 
-    private static Attempt inVain(Throwable failure) {
-        return new Attempt(() -> {}, List.of(words(failure)));
+    private static Attempt failedAttempt(Throwable failure) {
+        return new Attempt(() -> {}, List.of(describe(failure)));
     }
 
-    private static String words(Throwable failure) {
+    private static String describe(Throwable failure) {
         return Causes.of(failure) instanceof JiraException known ? known.getMessage() : HttpFailure.words(failure);
     }
 
@@ -133,34 +134,35 @@ final class LinkedTicket extends RunFollower {
                 : jira.tell(cloud, link.issue(), link.comment(), link.page(), lines);
         return comment.handle((done, failure) -> {
                     if (failure != null) {
-                        failed.add(words(failure));
+                        failed.add(describe(failure));
                     }
                     return failure == null ? lines : List.<Said>of();
                 })
-                .thenCompose(said -> moved(jira, cloud, due).handle((moved, refused) -> {
-                    if (refused != null) {
-                        failed.add(words(refused));
+                .thenCompose(writtenLines -> transition(jira, cloud, due).handle((moved, transitionFailure) -> {
+                    if (transitionFailure != null) {
+                        failed.add(describe(transitionFailure));
                     }
-                    boolean settled = refused == null || Causes.of(refused) instanceof JiraException;
-                    return new Attempt(() -> wrote(said, settled && !due.isEmpty()), failed);
+                    boolean settled =
+                            transitionFailure == null || Causes.of(transitionFailure) instanceof JiraException;
+                    return new Attempt(() -> onWritten(writtenLines, settled && !due.isEmpty()), failed);
                 }));
     }
 
-    private CompletableFuture<?> moved(Jira jira, boolean cloud, String due) {
+    private CompletableFuture<?> transition(Jira jira, boolean cloud, String due) {
         return due.isEmpty()
                 ? CompletableFuture.completedFuture(null)
                 : jira.ticket(cloud, link.issue())
                         .thenCompose(ticket -> jira.transition(cloud, ticket, due, link.fields()));
     }
 
-    private void wrote(List<Said> said, boolean settled) {
-        link = link.without(said);
+    private void onWritten(List<Said> writtenLines, boolean settled) {
+        link = link.without(writtenLines);
         link = settled ? link.with(End.SETTLED) : link;
         save();
     }
 
     @Override
-    protected List<String> untold() {
+    protected List<String> unreported() {
         List<String> untold = new ArrayList<>();
         if (!link.waiting().isEmpty()) {
             untold.add(link.issue() + " was not told: "

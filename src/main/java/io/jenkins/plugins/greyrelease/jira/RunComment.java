@@ -19,23 +19,23 @@ record RunComment(String run, String url, List<String> lines) {
      */
     private static final String MARK = "Grey Release keeps this comment for run ";
 
-    private static final int LONGEST = 20_000;
+    private static final int MAX_LENGTH = 20_000;
 
     RunComment {
         lines = List.copyOf(lines);
     }
 
     /** Whether the lines are those of this run's comment. */
-    static boolean isOf(String run, List<String> said) {
-        return said.contains(MARK + run);
+    static boolean isOf(String run, List<String> existingLines) {
+        return existingLines.contains(MARK + run);
     }
 
     /** Parses the event lines of an existing comment. Pass an empty list if there is no comment yet. */
-    static RunComment of(String run, String url, List<String> said) {
-        List<String> told = said.stream()
+    static RunComment of(String run, String url, List<String> existingLines) {
+        List<String> eventLines = existingLines.stream()
                 .filter(line -> line.matches("\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d UTC .*"))
                 .toList();
-        return new RunComment(run, url, told);
+        return new RunComment(run, url, eventLines);
     }
 
     /**
@@ -45,15 +45,15 @@ record RunComment(String run, String url, List<String> lines) {
      * @param time such as {@code 2026-11-21 20:15 UTC}
      */
     RunComment with(String time, String text) {
-        String words = Printable.line(text).strip();
-        boolean last = !lines.isEmpty() && lines.get(lines.size() - 1).endsWith(" UTC " + words);
-        if (last || lines.contains(time + " " + words)) {
+        String printable = Printable.line(text).strip();
+        boolean last = !lines.isEmpty() && lines.get(lines.size() - 1).endsWith(" UTC " + printable);
+        if (last || lines.contains(time + " " + printable)) {
             return this;
         }
         List<String> more = new ArrayList<>(lines);
-        more.add(time + " " + words);
+        more.add(time + " " + printable);
         // Jira's limit is 32,767 characters; drop the oldest lines first
-        while (more.stream().mapToInt(String::length).sum() > LONGEST && more.size() > 1) {
+        while (more.stream().mapToInt(String::length).sum() > MAX_LENGTH && more.size() > 1) {
             more.remove(0);
         }
         return new RunComment(run, url, more);

@@ -17,14 +17,14 @@ import java.util.concurrent.CompletableFuture;
  *
  * @param shown whether service desk customers may read the comments; other project types have no customers
  */
-record RunComments(JiraCalls calls, boolean cloud, boolean shown) {
+record RunComments(JiraCalls calls, boolean cloud, boolean isPublic) {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm 'UTC'").withZone(ZoneOffset.UTC);
-    private static final int PAGE = 100;
+    private static final int PAGE_SIZE = 100;
 
     /** Appends lines, and returns the comment's last update time by Jira's clock. */
-    CompletableFuture<Instant> tell(String key, String run, String page, List<TicketLink.Said> lines) {
-        return own(key, run, 0).thenCompose(found -> {
+    CompletableFuture<Instant> append(String key, String run, String page, List<TicketLink.Said> lines) {
+        return findRunComment(key, run, 0).thenCompose(found -> {
             RunComment before = RunComment.of(
                     run,
                     page,
@@ -34,7 +34,7 @@ record RunComments(JiraCalls calls, boolean cloud, boolean shown) {
                 after = after.with(TIME.format(Instant.parse(line.at())), line.text());
             }
             if (found.isPresent() && after.equals(before)) {
-                return CompletableFuture.completedFuture(written(found.get()));
+                return CompletableFuture.completedFuture(lastUpdated(found.get()));
             }
             return write(key, found.map(Comment::getId), TicketTexts.body(after.text(), cloud));
         });
@@ -47,7 +47,7 @@ record RunComments(JiraCalls calls, boolean cloud, boolean shown) {
     private CompletableFuture<Instant> write(String key, Optional<String> id, Object text) {
         Map<String, Object> body = new LinkedHashMap<>();
         body.put("body", text);
-        if (!shown) {
+        if (!isPublic) {
             body.put("properties", List.of(Map.of("key", "sd.public.comment", "value", Map.of("internal", true))));
         }
         String path = "/issue/" + key + "/comment";
@@ -61,12 +61,12 @@ record RunComments(JiraCalls calls, boolean cloud, boolean shown) {
                         written.path("updated").asText(written.path("created").asText())));
     }
 
-    private static Instant written(Comment comment) {
+    private static Instant lastUpdated(Comment comment) {
         return JiraTime.read(Optional.ofNullable(comment.getUpdated()).orElse(comment.getCreated()));
     }
 
-    private CompletableFuture<Optional<Comment>> own(String key, String run, int from) {
-        return calls.send(cloud, "read the comments of " + key, api -> api.listComments(key, from, PAGE))
+    private CompletableFuture<Optional<Comment>> findRunComment(String key, String run, int from) {
+        return calls.send(cloud, "read the comments of " + key, api -> api.listComments(key, from, PAGE_SIZE))
                 .thenCompose(page -> {
                     List<Comment> comments =
                             Optional.ofNullable(page.getComments()).orElse(List.of());
@@ -77,7 +77,7 @@ record RunComments(JiraCalls calls, boolean cloud, boolean shown) {
                     int total = Optional.ofNullable(page.getTotal()).orElse(0);
                     return mine.isPresent() || comments.isEmpty() || read >= total
                             ? CompletableFuture.completedFuture(mine)
-                            : own(key, run, read);
+                            : findRunComment(key, run, read);
                 });
     }
 }

@@ -32,7 +32,7 @@ public record TicketLink(
         List<String> told,
         End end) {
     /** The comment has no room for more lines. The oldest are dropped first. */
-    private static final int MOST = 200;
+    private static final int MAX_PENDING_LINES = 200;
 
     public TicketLink {
         // files from earlier versions lack this field
@@ -59,7 +59,7 @@ public record TicketLink(
     }
 
     /** Creates a new link. */
-    public static TicketLink begin(
+    public static TicketLink create(
             String run, String page, String issue, String success, String failure, Map<String, Object> fields) {
         return new TicketLink(run, run, page, issue, success, failure, fields, List.of(), List.of(), End.NONE);
     }
@@ -76,7 +76,7 @@ public record TicketLink(
                 success,
                 failure,
                 fields,
-                more.subList(Math.max(0, more.size() - MOST), more.size()),
+                more.subList(Math.max(0, more.size() - MAX_PENDING_LINES), more.size()),
                 ids,
                 end);
     }

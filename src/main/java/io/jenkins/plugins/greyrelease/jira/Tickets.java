@@ -16,7 +16,7 @@ import java.util.function.Supplier;
  * is transitioned when the run ends.
  */
 public final class Tickets extends RunFollowers<LinkedTicket> {
-    private static final int REMEMBERED = 1_000;
+    private static final int MAX_CREATED_TICKETS = 1_000;
 
     private final Supplier<Optional<Jira>> jira;
     private final LinkStore<TicketLink> store;
@@ -48,7 +48,7 @@ public final class Tickets extends RunFollowers<LinkedTicket> {
     public void created(String label, String key) {
         synchronized (created) {
             created.put(label, key);
-            if (created.size() > REMEMBERED) {
+            if (created.size() > MAX_CREATED_TICKETS) {
                 created.remove(created.keySet().iterator().next());
             }
         }
@@ -63,7 +63,7 @@ public final class Tickets extends RunFollowers<LinkedTicket> {
 
     /** Starts reporting the run's events to the ticket. */
     public void link(TicketLink link) {
-        execute(() -> of(link.run(), link.issue()).ifPresentOrElse(before -> before.again(link), () -> {
+        execute(() -> of(link.run(), link.issue()).ifPresentOrElse(before -> before.relink(link), () -> {
             LinkedTicket ticket = new LinkedTicket(link, this);
             add(ticket);
             ticket.save();

@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * second. Thread-safe.
  */
 public final class ApiTimes {
-    private static final int MOST = 4096;
+    private static final int MAX_CACHE_SIZE = 4096;
     private static final Map<String, Instant> READ = new ConcurrentHashMap<>();
     private static final Map<Instant, String> WRITTEN = new ConcurrentHashMap<>();
 
@@ -19,19 +19,19 @@ public final class ApiTimes {
 
     /** @throws java.time.format.DateTimeParseException if the text is not a valid timestamp */
     public static Instant parse(String text) {
-        Instant known = READ.get(text);
-        return known != null ? known : kept(READ, text, Instant.parse(text));
+        Instant cached = READ.get(text);
+        return cached != null ? cached : cache(READ, text, Instant.parse(text));
     }
 
     /** Formats a time, truncated to seconds. */
     public static String text(Instant time) {
         Instant second = time.truncatedTo(ChronoUnit.SECONDS);
-        String known = WRITTEN.get(second);
-        return known != null ? known : kept(WRITTEN, second, second.toString());
+        String cached = WRITTEN.get(second);
+        return cached != null ? cached : cache(WRITTEN, second, second.toString());
     }
 
-    private static <K, V> V kept(Map<K, V> latest, K key, V value) {
-        if (latest.size() >= MOST) {
+    private static <K, V> V cache(Map<K, V> latest, K key, V value) {
+        if (latest.size() >= MAX_CACHE_SIZE) {
             latest.clear();
         }
         latest.put(key, value);

@@ -58,34 +58,35 @@ public final class KubeException extends RuntimeException {
 
     /**
      * @param cluster the cluster's name
-     * @param doing the attempted operation, such as {@code update deployment/cart in shop}
+     * @param operation the attempted operation, such as {@code update deployment/cart in shop}
      * @param status the HTTP status, or 0 if there was no response
      * @param answer the server's error message
      */
-    public KubeException(String cluster, String doing, Reason reason, int status, String answer) {
-        this(cluster, doing, reason, status, answer, null);
+    public KubeException(String cluster, String operation, Reason reason, int status, String answer) {
+        this(cluster, operation, reason, status, answer, null);
     }
 
     /** Creates an exception with the server's {@code Retry-After}. */
-    public KubeException(String cluster, String doing, Reason reason, int status, String answer, Duration retryAfter) {
+    public KubeException(
+            String cluster, String operation, Reason reason, int status, String answer, Duration retryAfter) {
         // Conflicts and missing objects are routine. Their stack trace costs more than the call and adds nothing to the
         // message.
         super(
-                "cluster " + cluster + ": " + words(doing, status, answer),
+                "cluster " + cluster + ": " + describe(operation, status, answer),
                 null,
                 true,
                 reason != Reason.CONFLICT && reason != Reason.NOT_FOUND);
         this.reason = reason;
         this.status = status;
         this.cluster = cluster;
-        this.doing = doing;
+        this.doing = operation;
         this.answer = answer;
         this.retryAfter = retryAfter;
     }
 
     /** The message without the name of the cluster. */
     public String words() {
-        return words(doing, status, answer);
+        return describe(doing, status, answer);
     }
 
     /** Returns the message in a translatable form. */
@@ -93,18 +94,18 @@ public final class KubeException extends RuntimeException {
         return Message.inCluster(cluster, words());
     }
 
-    private static String words(String doing, int status, String answer) {
-        return doing + ": " + (status == 0 ? "" : status + " ") + answer;
+    private static String describe(String operation, int status, String answer) {
+        return operation + ": " + (status == 0 ? "" : status + " ") + answer;
     }
 
     /**
      * Unwraps a KubeException. Any other exception indicates a bug and is converted to a SERVER_ERROR with its text.
      */
-    public static KubeException of(String cluster, String doing, Throwable failure) {
+    public static KubeException of(String cluster, String operation, Throwable failure) {
         Throwable cause = Causes.of(failure);
         return cause instanceof KubeException kube
                 ? kube
-                : new KubeException(cluster, doing, Reason.SERVER_ERROR, 0, cause.toString());
+                : new KubeException(cluster, operation, Reason.SERVER_ERROR, 0, cause.toString());
     }
 
     public Reason reason() {

@@ -49,16 +49,16 @@ public final class LimitDefaults {
                 container.getResources() == null ? new ResourceRequirements() : container.getResources();
         // a missing request defaults to the container's own limit; the API server applies this rule before LimitRange
         // defaults
-        Map<String, Quantity> requests = joined(own.getLimits(), own.getRequests());
+        Map<String, Quantity> requests = merge(own.getLimits(), own.getRequests());
         return new ContainerBuilder(container)
                 .editOrNewResources()
-                .withRequests(joined(item.getDefaultRequest(), requests))
-                .withLimits(joined(item.getDefault(), own.getLimits()))
+                .withRequests(merge(item.getDefaultRequest(), requests))
+                .withLimits(merge(item.getDefault(), own.getLimits()))
                 .endResources()
                 .build();
     }
 
-    private static Map<String, Quantity> joined(Map<String, Quantity> defaults, Map<String, Quantity> own) {
+    private static Map<String, Quantity> merge(Map<String, Quantity> defaults, Map<String, Quantity> own) {
         Map<String, Quantity> all = new TreeMap<>();
         if (defaults != null) {
             all.putAll(defaults);

@@ -11,9 +11,10 @@ import java.util.List;
  * @param most the maximum number of bytes to keep from each of stdout and stderr
  * @param limit the timeout
  */
-public record PodCommand(String namespace, String pod, String container, List<String> words, int most, Duration limit) {
+public record PodCommand(
+        String namespace, String pod, String container, List<String> argv, int maxOutputBytes, Duration timeout) {
     public PodCommand {
-        words = List.copyOf(words);
+        argv = List.copyOf(argv);
     }
 
     /**
@@ -23,5 +24,5 @@ public record PodCommand(String namespace, String pod, String container, List<St
      * @param errors the standard error
      * @param cut whether the output was truncated
      */
-    public record Result(int exitCode, String output, String errors, boolean cut) {}
+    public record Result(int exitCode, String output, String errors, boolean truncated) {}
 }

@@ -22,7 +22,7 @@ import java.util.TreeSet;
  * references and the ConfigMap that Kubernetes creates in every namespace.
  */
 public final class PodNeeds {
-    private static final String EVERYWHERE = "kube-root-ca.crt";
+    private static final String ROOT_CA_CONFIG_MAP = "kube-root-ca.crt";
 
     /**
      * One required ConfigMap or Secret.
@@ -119,8 +119,8 @@ public final class PodNeeds {
     }
 
     private void add(Kind<? extends HasMetadata> kind, String name, List<String> keys, Boolean optional) {
-        boolean given = kind.equals(Kind.CONFIG_MAP) && EVERYWHERE.equals(name);
-        if (name != null && !Boolean.TRUE.equals(optional) && !given) {
+        boolean alwaysPresent = kind.equals(Kind.CONFIG_MAP) && ROOT_CA_CONFIG_MAP.equals(name);
+        if (name != null && !Boolean.TRUE.equals(optional) && !alwaysPresent) {
             keys.forEach(key -> needs.add(new Need(kind, name, key)));
         }
     }

@@ -57,13 +57,13 @@ public final class PodResources {
     }
 
     private static Map<String, BigDecimal> ofContainers(
-            PodSpec spec, Function<Container, Map<String, BigDecimal>> asks) {
+            PodSpec spec, Function<Container, Map<String, BigDecimal>> amountsOf) {
         Map<String, BigDecimal> running = new TreeMap<>();
         Map<String, BigDecimal> sidecars = new TreeMap<>();
         Map<String, BigDecimal> starting = new TreeMap<>();
-        spec.getContainers().forEach(each -> merge(running, asks.apply(each), BigDecimal::add));
+        spec.getContainers().forEach(each -> merge(running, amountsOf.apply(each), BigDecimal::add));
         for (Container each : Objects.requireNonNullElse(spec.getInitContainers(), java.util.List.<Container>of())) {
-            Map<String, BigDecimal> now = asks.apply(each);
+            Map<String, BigDecimal> now = amountsOf.apply(each);
             if (isSidecar(each)) {
                 merge(running, now, BigDecimal::add);
                 merge(sidecars, now, BigDecimal::add);
@@ -80,8 +80,8 @@ public final class PodResources {
     private static void merge(
             Map<String, BigDecimal> into,
             Map<String, BigDecimal> more,
-            java.util.function.BinaryOperator<BigDecimal> how) {
-        more.forEach((resource, amount) -> into.merge(resource, amount, how));
+            java.util.function.BinaryOperator<BigDecimal> combiner) {
+        more.forEach((resource, amount) -> into.merge(resource, amount, combiner));
     }
 
     private static Map<String, BigDecimal> requested(Container container) {
@@ -91,8 +91,8 @@ public final class PodResources {
     }
 
     private static Map<String, Quantity> part(
-            ResourceRequirements resources, Function<ResourceRequirements, Map<String, Quantity>> which) {
-        return Optional.ofNullable(resources).map(which).orElse(Map.of());
+            ResourceRequirements resources, Function<ResourceRequirements, Map<String, Quantity>> getter) {
+        return Optional.ofNullable(resources).map(getter).orElse(Map.of());
     }
 
     private static Map<String, BigDecimal> amounts(Map<String, Quantity> quantities) {

@@ -25,7 +25,7 @@ public final class QuotaRoom {
     public record Shortfall(String quota, String resource, BigDecimal left, BigDecimal need) {
 
         /** Returns a message such as {@code ResourceQuota/team leaves 2 of pods, the 3 extra pods need 3}. */
-        public String says(String pods) {
+        public String describe(String pods) {
             return "ResourceQuota/" + quota + " leaves " + plain(left) + " of " + resource + ", " + pods + " need "
                     + plain(need);
         }
@@ -40,7 +40,7 @@ public final class QuotaRoom {
         Map<String, BigDecimal> needs = needs(template, extra);
         List<Shortfall> found = new ArrayList<>();
         for (ResourceQuota quota : quotas) {
-            if (!QuotaScopes.count(quota, template.getSpec())) {
+            if (!QuotaScopes.appliesTo(quota, template.getSpec())) {
                 continue;
             }
             Map<String, Quantity> used =
@@ -64,7 +64,7 @@ public final class QuotaRoom {
     public static List<ResourceQuota> after(List<ResourceQuota> quotas, PodTemplateSpec template, int extra) {
         Map<String, BigDecimal> needs = needs(template, extra);
         return quotas.stream()
-                .map(quota -> QuotaScopes.count(quota, template.getSpec()) ? after(quota, needs) : quota)
+                .map(quota -> QuotaScopes.appliesTo(quota, template.getSpec()) ? after(quota, needs) : quota)
                 .toList();
     }
 

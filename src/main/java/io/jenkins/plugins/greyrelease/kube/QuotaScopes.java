@@ -14,29 +14,29 @@ final class QuotaScopes {
     private QuotaScopes() {}
 
     /** Whether the quota applies to the pod. All of its scopes must match. */
-    static boolean count(ResourceQuota quota, PodSpec pod) {
+    static boolean appliesTo(ResourceQuota quota, PodSpec pod) {
         List<String> scopes = Optional.ofNullable(quota.getSpec().getScopes()).orElse(List.of());
         List<ScopedResourceSelectorRequirement> expressions = Optional.ofNullable(
                         quota.getSpec().getScopeSelector())
                 .map(selector -> selector.getMatchExpressions())
                 .orElse(List.of());
-        return scopes.stream().allMatch(scope -> fits(scope, "Exists", List.of(), pod))
+        return scopes.stream().allMatch(scope -> matches(scope, "Exists", List.of(), pod))
                 && expressions.stream()
-                        .allMatch(each -> fits(each.getScopeName(), each.getOperator(), each.getValues(), pod));
+                        .allMatch(each -> matches(each.getScopeName(), each.getOperator(), each.getValues(), pod));
     }
 
-    private static boolean fits(String scope, String operator, List<String> values, PodSpec pod) {
+    private static boolean matches(String scope, String operator, List<String> values, PodSpec pod) {
         return switch (scope) {
             case "Terminating" -> pod.getActiveDeadlineSeconds() != null;
             case "NotTerminating" -> pod.getActiveDeadlineSeconds() == null;
             case "BestEffort" -> PodResources.bestEffort(pod);
             case "NotBestEffort" -> !PodResources.bestEffort(pod);
-            case "PriorityClass" -> fits(pod.getPriorityClassName(), operator, values);
+            case "PriorityClass" -> matches(pod.getPriorityClassName(), operator, values);
             default -> false;
         };
     }
 
-    private static boolean fits(String priorityClass, String operator, List<String> values) {
+    private static boolean matches(String priorityClass, String operator, List<String> values) {
         boolean named = priorityClass != null && !priorityClass.isEmpty();
         return switch (operator) {
             case "In" -> named && values.contains(priorityClass);

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
  * @param whole whether {@code update} is accepted in place of {@code patch}; see {@link Cluster#update}
  * @param why the text that follows "needed" in a message, such as {@code to count pods}
  */
-public record Right(Kind<?> kind, String resource, List<String> verbs, boolean whole, String why) {
+public record Right(Kind<?> kind, String resource, List<String> verbs, boolean acceptsUpdate, String reason) {
     private static final String PATCH = "patch";
     static final String UPDATE = "update";
 
@@ -22,16 +22,16 @@ public record Right(Kind<?> kind, String resource, List<String> verbs, boolean w
     }
 
     /** @param verbs space-separated RBAC verbs */
-    static Right to(String verbs, Kind<?> kind, String why) {
-        return new Right(kind, kind.plural(), List.of(verbs.split(" ")), false, why);
+    static Right to(String verbs, Kind<?> kind, String reason) {
+        return new Right(kind, kind.plural(), List.of(verbs.split(" ")), false, reason);
     }
 
     /**
      * Creates a permission whose {@code patch} verb is used for {@link Cluster#update}. Roles from older versions grant
      * {@code update} instead, which is also accepted.
      */
-    static Right toChange(String verbs, Kind<?> kind, String why) {
-        return new Right(kind, kind.plural(), List.of(verbs.split(" ")), true, why);
+    static Right toChange(String verbs, Kind<?> kind, String reason) {
+        return new Right(kind, kind.plural(), List.of(verbs.split(" ")), true, reason);
     }
 
     /** The permission that a release needs on the routes in which it splits traffic. */
@@ -50,8 +50,8 @@ public record Right(Kind<?> kind, String resource, List<String> verbs, boolean w
     }
 
     /** @param subresource such as {@code eviction} */
-    static Right to(String verbs, Kind<?> kind, String subresource, String why) {
-        return new Right(kind, kind.plural() + "/" + subresource, List.of(verbs.split(" ")), false, why);
+    static Right to(String verbs, Kind<?> kind, String subresource, String reason) {
+        return new Right(kind, kind.plural() + "/" + subresource, List.of(verbs.split(" ")), false, reason);
     }
 
     /** Returns the subresource, or an empty string if there is none. */
@@ -77,19 +77,19 @@ public record Right(Kind<?> kind, String resource, List<String> verbs, boolean w
          * Returns a message such as {@code no right to get, list deployments.apps in namespace shop, needed to make the
          * canary}.
          */
-        public String words() {
+        public String describe() {
             String where = !right.kind.namespaced()
                     ? ""
                     : namespace.isEmpty() ? " in all namespaces" : " in namespace " + namespace;
             String group = right.kind.group().isEmpty() ? "" : "." + right.kind.group();
             return verbs.stream().collect(Collectors.joining(", ", "no right to ", " ")) + right.resource + group
-                    + where + ", needed " + right.why;
+                    + where + ", needed " + right.reason;
         }
     }
 
     /** Whether a verb of this permission is granted, given the verbs that the cluster allows. */
-    boolean given(String verb, Predicate<String> allowed) {
-        return allowed.test(verb) || whole && verb.equals(PATCH) && allowed.test(UPDATE);
+    boolean isGranted(String verb, Predicate<String> allowed) {
+        return allowed.test(verb) || acceptsUpdate && verb.equals(PATCH) && allowed.test(UPDATE);
     }
 
     /** Returns the missing verbs, given the allowed ones. */

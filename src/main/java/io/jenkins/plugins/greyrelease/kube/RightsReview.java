@@ -30,19 +30,19 @@ public record RightsReview(Cluster cluster, String namespace) {
 
     private CompletableFuture<List<Right.Lack>> missing(List<Right> rights) {
         if (namespace.isEmpty()) {
-            return eachAsked(rights, List.of());
+            return reviewEach(rights, List.of());
         }
-        SelfSubjectRulesReview question = new SelfSubjectRulesReviewBuilder()
+        SelfSubjectRulesReview review = new SelfSubjectRulesReviewBuilder()
                 .withNewSpec()
                 .withNamespace(namespace)
                 .endSpec()
                 .build();
-        return cluster.create(Kind.SELF_SUBJECT_RULES_REVIEW, question, WriteOptions.FOR_REAL)
-                .thenCompose(answer -> {
-                    SubjectRulesReviewStatus status = answer.getStatus();
+        return cluster.create(Kind.SELF_SUBJECT_RULES_REVIEW, review, WriteOptions.FOR_REAL)
+                .thenCompose(response -> {
+                    SubjectRulesReviewStatus status = response.getStatus();
                     return status == null || Boolean.TRUE.equals(status.getIncomplete())
-                            ? eachAsked(rights, rules(status))
-                            : CompletableFuture.completedFuture(told(rights, rules(status)));
+                            ? reviewEach(rights, rules(status))
+                            : CompletableFuture.completedFuture(missingFromRules(rights, rules(status)));
                 });
     }
 
@@ -50,18 +50,19 @@ public record RightsReview(Cluster cluster, String namespace) {
         return status == null || status.getResourceRules() == null ? List.of() : status.getResourceRules();
     }
 
-    private List<Right.Lack> told(List<Right> rights, List<ResourceRule> rules) {
+    private List<Right.Lack> missingFromRules(List<Right> rights, List<ResourceRule> rules) {
         return rights.stream()
                 .flatMap(right -> right.lack(allowed(right, rules), namespace).stream())
                 .toList();
     }
 
-    private CompletableFuture<List<Right.Lack>> eachAsked(List<Right> rights, List<ResourceRule> rules) {
+    private CompletableFuture<List<Right.Lack>> reviewEach(List<Right> rights, List<ResourceRule> rules) {
         CompletableFuture<List<Right.Lack>> all = CompletableFuture.completedFuture(List.of());
         for (Right right : rights) {
             CompletableFuture<List<String>> allowed = CompletableFuture.completedFuture(allowed(right, rules));
             for (String verb : right.verbs()) {
-                allowed = allowed.thenCombine(may(right, verb, rules), (known, may) -> may ? plus(known, verb) : known);
+                allowed = allowed.thenCombine(
+                        isAllowed(right, verb, rules), (known, may) -> may ? plus(known, verb) : known);
             }
             all = all.thenCombine(allowed, (lacks, verbs) -> right.lack(verbs, namespace)
                     .map(lack -> plus(lacks, lack))
@@ -70,17 +71,17 @@ public record RightsReview(Cluster cluster, String namespace) {
         return all;
     }
 
-    private CompletableFuture<Boolean> may(Right right, String verb, List<ResourceRule> rules) {
+    private CompletableFuture<Boolean> isAllowed(Right right, String verb, List<ResourceRule> rules) {
         if (allowed(right, rules).contains(verb)) {
             return CompletableFuture.completedFuture(true);
         }
-        return ask(right, verb)
-                .thenCompose(may -> may || !right.given(verb, Right.UPDATE::equals)
+        return reviewAccess(right, verb)
+                .thenCompose(may -> may || !right.isGranted(verb, Right.UPDATE::equals)
                         ? CompletableFuture.completedFuture(may)
-                        : ask(right, Right.UPDATE));
+                        : reviewAccess(right, Right.UPDATE));
     }
 
-    private CompletableFuture<Boolean> ask(Right right, String verb) {
+    private CompletableFuture<Boolean> reviewAccess(Right right, String verb) {
         SelfSubjectAccessReview review = new SelfSubjectAccessReviewBuilder()
                 .withNewSpec()
                 .withNewResourceAttributes()
@@ -93,8 +94,8 @@ public record RightsReview(Cluster cluster, String namespace) {
                 .endSpec()
                 .build();
         return cluster.create(Kind.SELF_SUBJECT_ACCESS_REVIEW, review, WriteOptions.FOR_REAL)
-                .thenApply(answer -> answer.getStatus() != null
-                        && Boolean.TRUE.equals(answer.getStatus().getAllowed()));
+                .thenApply(response -> response.getStatus() != null
+                        && Boolean.TRUE.equals(response.getStatus().getAllowed()));
     }
 
     /** Ignores rules with resourceNames, because they do not grant access to the whole kind. */
@@ -103,16 +104,16 @@ public record RightsReview(Cluster cluster, String namespace) {
                 .filter(verb -> rules.stream()
                         .filter(rule -> rule.getResourceNames() == null
                                 || rule.getResourceNames().isEmpty())
-                        .anyMatch(rule -> right.given(verb, each -> one(rule.getVerbs(), each))
-                                && one(rule.getApiGroups(), right.kind().group())
-                                && (one(rule.getResources(), right.resource())
+                        .anyMatch(rule -> right.isGranted(verb, each -> includes(rule.getVerbs(), each))
+                                && includes(rule.getApiGroups(), right.kind().group())
+                                && (includes(rule.getResources(), right.resource())
                                         || !right.subresource().isEmpty()
-                                                && one(rule.getResources(), ANY + "/" + right.subresource()))))
+                                                && includes(rule.getResources(), ANY + "/" + right.subresource()))))
                 .toList();
     }
 
-    private static boolean one(List<String> given, String asked) {
-        return given != null && (given.contains(ANY) || given.contains(asked));
+    private static boolean includes(List<String> given, String value) {
+        return given != null && (given.contains(ANY) || given.contains(value));
     }
 
     private static <T> List<T> plus(List<T> list, T more) {

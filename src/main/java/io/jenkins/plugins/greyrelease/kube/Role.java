@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * @param steps the Pipeline steps and {@code grey} commands that need the role
  * @param everywhere whether the role is needed cluster-wide, for example for cluster-scoped kinds
  */
-public record Role(String name, String file, List<String> steps, boolean everywhere, List<Right> rights) {
+public record Role(String name, String file, List<String> steps, boolean clusterWide, List<Right> rights) {
 
     /** Releases and rollbacks. */
     public static final Role RELEASE = new Role(

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 public final class SelectorText {
     private static final Pattern SET = Pattern.compile("(\\S+)\\s+(in|notin)\\s*\\(([^)]*)\\)");
     private static final Pattern EQUAL = Pattern.compile("([^\\s=!]+)\\s*(==|=|!=)\\s*(\\S*)");
-    private static final Pattern THERE = Pattern.compile("(!?)\\s*([^\\s=!()]+)");
+    private static final Pattern EXISTS = Pattern.compile("(!?)\\s*([^\\s=!()]+)");
 
     private SelectorText() {}
 
@@ -35,7 +35,7 @@ public final class SelectorText {
     private static void add(LabelSelectorBuilder selector, String term) {
         Matcher set = SET.matcher(term);
         Matcher equal = EQUAL.matcher(term);
-        Matcher there = THERE.matcher(term);
+        Matcher exists = EXISTS.matcher(term);
         if (set.matches()) {
             List<String> values = Arrays.stream(set.group(3).split(",", -1))
                     .map(String::strip)
@@ -43,8 +43,8 @@ public final class SelectorText {
             expression(selector, set.group(1), set.group(2).equals("in") ? "In" : "NotIn", values);
         } else if (equal.matches()) {
             expression(selector, equal.group(1), equal.group(2).equals("!=") ? "NotIn" : "In", List.of(equal.group(3)));
-        } else if (there.matches()) {
-            expression(selector, there.group(2), there.group(1).isEmpty() ? "Exists" : "DoesNotExist", List.of());
+        } else if (exists.matches()) {
+            expression(selector, exists.group(2), exists.group(1).isEmpty() ? "Exists" : "DoesNotExist", List.of());
         } else {
             throw new IllegalArgumentException("unable to parse requirement: '" + term + "'");
         }

@@ -14,16 +14,16 @@ import java.util.regex.Pattern;
  * that they changed but not their content. Has no side effects.
  */
 public final class ConfigDiff {
-    private static final String WORD =
+    private static final String SECRET_KEYWORD =
             "(?:passw|passphrase|pwd|secret|token|credential|(?:api|access|private)[-_. ]?key)";
 
     /**
      * Matches assignments such as {@code db.password = x} or {@code "apiKey": "x"}. The part before the value is shown.
      */
     private static final Pattern NAMED =
-            Pattern.compile("(?i)(\\s*(?:- )?[\"']?[\\w./-]*" + WORD + "[\\w./-]*[\"']?\\s*[:=]\\s*)(.*)");
+            Pattern.compile("(?i)(\\s*(?:- )?[\"']?[\\w./-]*" + SECRET_KEYWORD + "[\\w./-]*[\"']?\\s*[:=]\\s*)(.*)");
 
-    private static final Pattern SUSPECT = Pattern.compile("(?i).*(?:" + WORD + "|authorization|bearer ).*");
+    private static final Pattern SUSPECT = Pattern.compile("(?i).*(?:" + SECRET_KEYWORD + "|authorization|bearer ).*");
 
     /** Matches a likely key or token: a long string of digits and mixed-case letters, or of hexadecimal digits only. */
     private static final Pattern RANDOM = Pattern.compile("(?<![A-Za-z0-9+/_-])(?:[0-9a-fA-F]{32,}"
@@ -44,22 +44,22 @@ public final class ConfigDiff {
         List<String> lines = new ArrayList<>();
         for (String name : names) {
             String old = before.data().get(name);
-            String fresh = after.data().get(name);
+            String updated = after.data().get(name);
             if (!after.has(name)) {
                 lines.add(name + ": removed");
             } else if (!before.has(name)) {
                 lines.add(name + ": new");
-                lines.addAll(lines("+", shown(fresh == null ? "" : fresh), 0));
-            } else if (old == null || fresh == null) {
-                if (old != fresh
+                lines.addAll(lines("+", masked(updated == null ? "" : updated), 0));
+            } else if (old == null || updated == null) {
+                if (old != updated
                         || !before.binaryData()
                                 .get(name)
                                 .equals(after.binaryData().get(name))) {
                     lines.add(name + ": changed, and is no text");
                 }
-            } else if (!old.equals(fresh)) {
+            } else if (!old.equals(updated)) {
                 lines.add(name + ":");
-                lines.addAll(changed(old, fresh));
+                lines.addAll(changed(old, updated));
             }
         }
         return lines;
@@ -68,30 +68,32 @@ public final class ConfigDiff {
     /** Returns the lines between the common prefix and the common suffix, omitting lines that only moved. */
     private static List<String> changed(String before, String after) {
         List<String> old = before.lines().toList();
-        List<String> fresh = after.lines().toList();
-        int most = Math.min(old.size(), fresh.size());
-        int begin = 0;
-        while (begin < most && old.get(begin).equals(fresh.get(begin))) {
-            begin++;
+        List<String> updated = after.lines().toList();
+        int maxCommon = Math.min(old.size(), updated.size());
+        int prefixLength = 0;
+        while (prefixLength < maxCommon && old.get(prefixLength).equals(updated.get(prefixLength))) {
+            prefixLength++;
         }
-        int end = 0;
-        while (end < most - begin && old.get(old.size() - 1 - end).equals(fresh.get(fresh.size() - 1 - end))) {
-            end++;
+        int suffixLength = 0;
+        while (suffixLength < maxCommon - prefixLength
+                && old.get(old.size() - 1 - suffixLength).equals(updated.get(updated.size() - 1 - suffixLength))) {
+            suffixLength++;
         }
-        List<String> gone = only(old, fresh, shown(before));
-        List<String> come = only(fresh, old, shown(after));
-        List<String> lines = new ArrayList<>(lines("-", gone.subList(begin, old.size() - end), begin));
-        lines.addAll(lines("+", come.subList(begin, fresh.size() - end), begin));
+        List<String> removed = only(old, updated, masked(before));
+        List<String> added = only(updated, old, masked(after));
+        List<String> lines =
+                new ArrayList<>(lines("-", removed.subList(prefixLength, old.size() - suffixLength), prefixLength));
+        lines.addAll(lines("+", added.subList(prefixLength, updated.size() - suffixLength), prefixLength));
         return lines.isEmpty() ? List.of("  the same lines in another order, or with other line ends") : lines;
     }
 
     /** Returns the masked lines, with null for each line that the other text also has. */
     private static List<String> only(List<String> mine, List<String> other, List<String> shown) {
-        Map<String, Integer> there = new HashMap<>();
-        other.forEach(line -> there.merge(line, 1, Integer::sum));
+        Map<String, Integer> otherCounts = new HashMap<>();
+        other.forEach(line -> otherCounts.merge(line, 1, Integer::sum));
         List<String> only = new ArrayList<>();
         for (int i = 0; i < mine.size(); i++) {
-            only.add(there.merge(mine.get(i), -1, Integer::sum) >= 0 ? null : shown.get(i));
+            only.add(otherCounts.merge(mine.get(i), -1, Integer::sum) >= 0 ? null : shown.get(i));
         }
         return only;
     }
@@ -107,20 +109,20 @@ public final class ConfigDiff {
     }
 
     /** Returns the lines of a text with secrets masked. Continuation lines of a secret are masked entirely. */
-    public static List<String> shown(String text) {
+    public static List<String> masked(String text) {
         List<String> shown = new ArrayList<>();
         boolean key = false;
-        int below = -1;
+        int secretIndent = -1;
         for (String line : text.lines().toList()) {
             int indent = line.length() - line.stripLeading().length();
-            below = line.isBlank() || indent > below ? below : -1;
+            secretIndent = line.isBlank() || indent > secretIndent ? secretIndent : -1;
             key |= BEGIN.matcher(line).matches();
             Matcher named = NAMED.matcher(line);
-            if (key || below >= 0 && !line.isBlank()) {
+            if (key || secretIndent >= 0 && !line.isBlank()) {
                 shown.add(Redaction.HIDDEN);
             } else if (named.matches()) {
                 shown.add(named.group(1) + (named.group(2).isBlank() ? "" : Redaction.HIDDEN));
-                below = indent;
+                secretIndent = indent;
             } else if (SUSPECT.matcher(line).matches()) {
                 shown.add(Redaction.HIDDEN);
             } else {

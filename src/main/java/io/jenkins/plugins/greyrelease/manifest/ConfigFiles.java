@@ -32,7 +32,7 @@ public record ConfigFiles(SortedMap<String, String> data, SortedMap<String, Stri
      * The maximum total size of all values in bytes ({@code MaxSecretSize} in core/v1, which also applies to
      * ConfigMaps).
      */
-    public static final int BIGGEST = 1 << 20;
+    public static final int MAX_BYTES = 1 << 20;
 
     /** {@code IsConfigMapKey} in apimachinery. */
     private static final Pattern KEY = Pattern.compile("(?!\\.\\.)(?!\\.$)[-._a-zA-Z0-9]{1,253}");
@@ -53,27 +53,27 @@ public record ConfigFiles(SortedMap<String, String> data, SortedMap<String, Stri
             throw new NoSuchFileException(name);
         }
         if (!Files.isDirectory(path)) {
-            return of(name, Map.of(path.toFile().getName(), start(path)));
+            return of(name, Map.of(path.toFile().getName(), readLimited(path)));
         }
         SortedMap<String, byte[]> files = new TreeMap<>();
-        List<String> folders = new ArrayList<>();
+        List<String> directories = new ArrayList<>();
         try (Stream<Path> entries = Files.list(path)) {
             for (Path entry : entries.sorted().toList()) {
                 String file = entry.toFile().getName();
                 if (Files.isDirectory(entry)) {
-                    folders.add(file + "/");
+                    directories.add(file + "/");
                 } else {
-                    files.put(file, start(entry));
+                    files.put(file, readLimited(entry));
                 }
             }
         }
-        return of(name, files, folders);
+        return of(name, files, directories);
     }
 
     /** Reads at most one byte more than a ConfigMap can hold. */
-    private static byte[] start(Path file) throws IOException {
+    private static byte[] readLimited(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
-            return in.readNBytes(BIGGEST + 1);
+            return in.readNBytes(MAX_BYTES + 1);
         }
     }
 
@@ -85,11 +85,11 @@ public record ConfigFiles(SortedMap<String, String> data, SortedMap<String, Stri
      * @throws ManifestException listing everything that a ConfigMap cannot hold
      */
     public static ConfigFiles of(String name, Map<String, byte[]> files) {
-        SortedMap<String, byte[]> here = new TreeMap<>(files);
-        here.keySet().removeIf(file -> file.contains("/"));
+        SortedMap<String, byte[]> topLevel = new TreeMap<>(files);
+        topLevel.keySet().removeIf(file -> file.contains("/"));
         return of(
                 name,
-                here,
+                topLevel,
                 files.keySet().stream()
                         .filter(file -> file.contains("/"))
                         .map(file -> file.substring(0, file.indexOf('/') + 1))
@@ -98,9 +98,9 @@ public record ConfigFiles(SortedMap<String, String> data, SortedMap<String, Stri
                         .toList());
     }
 
-    private static ConfigFiles of(String name, SortedMap<String, byte[]> files, List<String> folders) {
+    private static ConfigFiles of(String name, SortedMap<String, byte[]> files, List<String> directories) {
         List<String> problems = new ArrayList<>();
-        folders.forEach(folder -> problems.add(name + ": has the folder " + folder
+        directories.forEach(folder -> problems.add(name + ": has the folder " + folder
                 + ", and a ConfigMap has none; put its files beside the others, or release it as a folder of its own"));
         files.keySet().stream()
                 .filter(file -> !KEY.matcher(file).matches())
@@ -110,7 +110,7 @@ public record ConfigFiles(SortedMap<String, String> data, SortedMap<String, Stri
             problems.add(name + ": has no file");
         }
         long size = files.values().stream().mapToLong(bytes -> bytes.length).sum();
-        if (size > BIGGEST) {
+        if (size > MAX_BYTES) {
             String biggest = files.entrySet().stream()
                     .max(Map.Entry.comparingByValue((one, other) -> Integer.compare(one.length, other.length)))
                     .map(Map.Entry::getKey)

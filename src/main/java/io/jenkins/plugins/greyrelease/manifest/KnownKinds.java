@@ -50,7 +50,7 @@ public final class KnownKinds {
             .toList();
 
     /** Kinds whose objects are not stored, but computed by the server on request. */
-    private static final List<Kind<?>> MADE = List.of(
+    private static final List<Kind<?>> COMPUTED = List.of(
             Kind.SELF_SUBJECT_ACCESS_REVIEW,
             Kind.SELF_SUBJECT_RULES_REVIEW,
             Kind.SELF_SUBJECT_REVIEW,
@@ -73,17 +73,17 @@ public final class KnownKinds {
 
     /** Returns all kinds that have an API path. */
     public static List<Kind<?>> served() {
-        return Stream.concat(ALL.stream(), MADE.stream()).toList();
+        return Stream.concat(ALL.stream(), COMPUTED.stream()).toList();
     }
 
     /** Whether the kind is served in this version. */
     public static boolean serves(Kind<?> kind) {
-        return MADE.contains(kind) || ALL.contains(kind);
+        return COMPUTED.contains(kind) || ALL.contains(kind);
     }
 
     /** The kind that is served under this path of the API. */
     public static Optional<Kind<?>> served(String group, String version, String plural) {
-        return Stream.concat(ALL.stream(), MADE.stream())
+        return Stream.concat(ALL.stream(), COMPUTED.stream())
                 .filter(k -> k.plural().equals(plural)
                         && k.group().equals(group)
                         && k.version().equals(version))

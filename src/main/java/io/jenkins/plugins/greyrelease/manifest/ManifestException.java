@@ -6,7 +6,7 @@ import java.util.List;
 public final class ManifestException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    private static final int SHOWN = 20;
+    private static final int MAX_SHOWN = 20;
 
     /** @param problems at least one, each with its location */
     public ManifestException(List<String> problems) {
@@ -14,7 +14,7 @@ public final class ManifestException extends RuntimeException {
     }
 
     private static String text(List<String> problems) {
-        String shown = String.join("\n", problems.subList(0, Math.min(SHOWN, problems.size())));
-        return problems.size() > SHOWN ? shown + "\n… and " + (problems.size() - SHOWN) + " more" : shown;
+        String shown = String.join("\n", problems.subList(0, Math.min(MAX_SHOWN, problems.size())));
+        return problems.size() > MAX_SHOWN ? shown + "\n… and " + (problems.size() - MAX_SHOWN) + " more" : shown;
     }
 }

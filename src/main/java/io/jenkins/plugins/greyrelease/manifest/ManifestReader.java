@@ -25,22 +25,22 @@ final class ManifestReader {
     private static final String HPA_V1 = "autoscaling/v1";
 
     private final String namespace;
-    private final boolean folder;
+    private final boolean fromDirectory;
     private final List<String> problems;
     private final List<HasMetadata> objects = new ArrayList<>();
     private final List<GenericKubernetesResource> others = new ArrayList<>();
     private final List<String> owned = new ArrayList<>();
     private final List<String> foreign = new ArrayList<>();
     /** The location of each object, so that a duplicate can be reported with both locations. */
-    private final Map<String, String> places = new LinkedHashMap<>();
+    private final Map<String, String> locations = new LinkedHashMap<>();
 
     /**
-     * @param folder whether the files come from a directory scan, in which case documents that are not manifests are
-     *     skipped
+     * @param fromDirectory whether the files come from a directory scan, in which case documents that are not manifests
+     *     are skipped
      */
-    ManifestReader(String namespace, boolean folder, List<String> problems) {
+    ManifestReader(String namespace, boolean fromDirectory, List<String> problems) {
         this.namespace = namespace;
-        this.folder = folder;
+        this.fromDirectory = fromDirectory;
         this.problems = problems;
     }
 
@@ -94,16 +94,16 @@ final class ManifestReader {
         }
     }
 
-    private void object(Place place, YamlNode node) {
+    private void object(Place location, YamlNode node) {
         if (!(node instanceof Mapping mapping)) {
-            leaveOut(place, "not a Kubernetes object, but " + (node instanceof Sequence ? "a list" : "a text"));
+            skip(location, "not a Kubernetes object, but " + (node instanceof Sequence ? "a list" : "a text"));
             return;
         }
         Optional<String> kind = text(mapping, "kind");
         Optional<String> version = text(mapping, "apiVersion");
-        Optional<String> other = OtherFiles.known(place.file(), version.orElse(""), kind.orElse(""), mapping);
+        Optional<String> other = OtherFiles.recognize(location.file(), version.orElse(""), kind.orElse(""), mapping);
         if (other.isPresent()) {
-            leaveOut(place, other.get());
+            skip(location, other.get());
         } else if (kind.isEmpty() || version.isEmpty()) {
             String problem = "not a Kubernetes object: apiVersion and kind are required, found "
                     + version.map(v -> "apiVersion " + v).orElse("no apiVersion") + " and "
@@ -111,20 +111,20 @@ final class ManifestReader {
             if (kind.isPresent()
                     || version.isPresent()
                     || value(mapping, "metadata").isPresent()) {
-                problems.add(place + ": " + problem);
+                problems.add(location + ": " + problem);
             } else {
-                leaveOut(place, problem);
+                skip(location, problem);
             }
         } else if (kind.get().endsWith("List") && value(mapping, "items").orElse(null) instanceof Sequence items) {
-            items.items().forEach(item -> object(place.at(item), item));
+            items.items().forEach(item -> object(location.at(item), item));
         } else {
-            typed(place, mapping, version.get(), kind.get());
+            typed(location, mapping, version.get(), kind.get());
         }
     }
 
     /** Records an error if the user named the file explicitly, and a remark if it was only found in a directory. */
-    private void leaveOut(Place place, String why) {
-        (folder ? foreign : problems).add(place + ": " + why);
+    private void skip(Place location, String reason) {
+        (fromDirectory ? foreign : problems).add(location + ": " + reason);
     }
 
     private static Optional<YamlNode> value(Mapping mapping, String key) {
@@ -140,25 +140,25 @@ final class ManifestReader {
                 .map(node -> ((Scalar) node).text());
     }
 
-    private void typed(Place place, Mapping node, String version, String kindName) {
+    private void typed(Place location, Mapping node, String version, String kindName) {
         Optional<Kind<?>> kind = KnownKinds.find(version, kindName);
         Optional<String> successor = OtherFiles.successor(version, kindName)
                 .or(() -> kind.map(Kind::apiVersion).filter(served -> !served.equals(version)));
-        boolean old = kind.isPresent() && version.equals(HPA_V1);
+        boolean isHpaV1 = kind.isPresent() && version.equals(HPA_V1);
         boolean readable = kind.isPresent() && OlderVersions.isReadableAs(kind.get(), version);
-        if (successor.isPresent() && !old && !readable) {
-            leaveOut(place, OtherFiles.outdated(place.file(), version, kindName, successor.get()));
+        if (successor.isPresent() && !isHpaV1 && !readable) {
+            skip(location, OtherFiles.outdated(location.file(), version, kindName, successor.get()));
             return;
         }
         Class<? extends HasMetadata> type = GenericKubernetesResource.class;
         if (kind.isPresent()) {
             type = kind.get().type();
-        } else if (OtherFiles.meant(version, kindName).isPresent()) {
-            problems.add(place + ": " + version + " has no kind '" + kindName + "'; did you mean '"
-                    + OtherFiles.meant(version, kindName).get() + "'?");
+        } else if (OtherFiles.suggestKind(version, kindName).isPresent()) {
+            problems.add(location + ": " + version + " has no kind '" + kindName + "'; did you mean '"
+                    + OtherFiles.suggestKind(version, kindName).get() + "'?");
             return;
         }
-        HasMetadata object = converted(place, node, old, type);
+        HasMetadata object = converted(location, node, isHpaV1, type);
         if (object == null) {
             return;
         }
@@ -168,20 +168,20 @@ final class ManifestReader {
         ObjectMeta meta = object.getMetadata();
         if (meta == null || meta.getName() == null || meta.getName().isEmpty()) {
             if (kind.isPresent()) {
-                problems.add(place + ": " + kindName + " without metadata.name");
+                problems.add(location + ": " + kindName + " without metadata.name");
             } else {
-                leaveOut(place, kindName + " without metadata.name, so no object of a cluster");
+                skip(location, kindName + " without metadata.name, so no object of a cluster");
             }
         } else if (kind.isEmpty()) {
             others.add((GenericKubernetesResource) object);
         } else if (!meta.getOwnerReferences().isEmpty()) {
             owned.add(kind.get().named(meta.getName()));
         } else {
-            keep(place, kind.get(), object);
+            keep(location, kind.get(), object);
         }
     }
 
-    private void keep(Place place, Kind<?> kind, HasMetadata object) {
+    private void keep(Place location, Kind<?> kind, HasMetadata object) {
         ObjectMeta meta = ObjectShape.copy(object.getMetadata());
         if (!kind.namespaced()) {
             meta.setNamespace(null);
@@ -191,9 +191,9 @@ final class ManifestReader {
         meta.setUid(null);
         meta.setResourceVersion(null);
         String where = kind.namespaced() ? " in " + meta.getNamespace() : "";
-        String earlier = places.putIfAbsent(kind.named(meta.getName()) + where, place.toString());
+        String earlier = locations.putIfAbsent(kind.named(meta.getName()) + where, location.toString());
         if (earlier != null) {
-            problems.add(place + ": " + kind.named(meta.getName()) + where + " is there twice, first in " + earlier);
+            problems.add(location + ": " + kind.named(meta.getName()) + where + " is there twice, first in " + earlier);
             return;
         }
         objects.add(ObjectShape.with(object, "metadata", meta));
@@ -202,25 +202,26 @@ final class ManifestReader {
     /**
      * Returns the object, or null after recording a problem.
      *
-     * @param old whether the object is an autoscaling/v1 HPA, which is converted to v2
+     * @param isHpaV1 whether the object is an autoscaling/v1 HPA, which is converted to v2
      */
     private @CheckForNull HasMetadata converted(
-            Place place, Mapping node, boolean old, Class<? extends HasMetadata> type) {
+            Place location, Mapping node, boolean isHpaV1, Class<? extends HasMetadata> type) {
         int before = problems.size();
-        Strictness strictness = new Strictness(type, (at, problem) -> problems.add(place.at(at) + ": " + problem));
-        Class<?> written = old ? io.fabric8.kubernetes.api.model.autoscaling.v1.HorizontalPodAutoscaler.class : type;
+        Strictness strictness = new Strictness(type, (at, problem) -> problems.add(location.at(at) + ": " + problem));
+        Class<?> written =
+                isHpaV1 ? io.fabric8.kubernetes.api.model.autoscaling.v1.HorizontalPodAutoscaler.class : type;
         @SuppressWarnings("unchecked")
         Map<String, Object> fields = (Map<String, Object>) new ModelReader(strictness).read(node, written);
         if (problems.size() > before) {
             return null;
         }
         try {
-            return ManifestJson.MAPPER.convertValue(old ? KnownKinds.hpaFromV1(fields) : fields, type);
+            return ManifestJson.MAPPER.convertValue(isHpaV1 ? KnownKinds.hpaFromV1(fields) : fields, type);
         } catch (IllegalArgumentException e) {
-            String why = e.getCause() instanceof JsonMappingException cause
+            String reason = e.getCause() instanceof JsonMappingException cause
                     ? ManifestJson.path(cause) + ": " + cause.getOriginalMessage()
                     : e.getMessage();
-            problems.add(place + ": not a valid " + fields.get("kind") + ": " + why);
+            problems.add(location + ": not a valid " + fields.get("kind") + ": " + reason);
             return null;
         }
     }

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 public record Manifests(List<HasMetadata> objects, List<GenericKubernetesResource> others, List<String> remarks) {
 
     /** The maximum file size in bytes. */
-    public static final int BIGGEST = 8 * 1024 * 1024;
+    public static final int MAX_BYTES = 8 * 1024 * 1024;
 
     public Manifests {
         objects = List.copyOf(objects);
@@ -90,12 +90,12 @@ public record Manifests(List<HasMetadata> objects, List<GenericKubernetesResourc
                 return null;
             }
             long size = Files.size(file);
-            if (size > BIGGEST) {
-                problems.add(file + ": " + size + " bytes, at most " + BIGGEST
+            if (size > MAX_BYTES) {
+                problems.add(file + ": " + size + " bytes, at most " + MAX_BYTES
                         + " are read (8 MiB); split it, or leave out what the app does not need");
                 return null;
             }
-            return TextDecoder.read(file, BIGGEST);
+            return TextDecoder.read(file, MAX_BYTES);
         } catch (TextDecoder.EncodingException e) {
             problems.add(file + ": " + e.getMessage());
         } catch (IOException e) {

@@ -20,7 +20,7 @@ import java.util.Map;
 final class MergeKeys {
 
     /** The merge key for lists of scalar values. */
-    static final String ITSELF = "";
+    static final String SCALAR = "";
 
     private static final Map<String, String> CONTAINER =
             Map.of("env", "name", "ports", "containerPort", "volumeMounts", "mountPath", "volumeDevices", "devicePath");
@@ -46,7 +46,7 @@ final class MergeKeys {
             ServiceAccount.class,
             Map.of("secrets", "name"),
             ObjectMeta.class,
-            Map.of("ownerReferences", "uid", "finalizers", ITSELF),
+            Map.of("ownerReferences", "uid", "finalizers", SCALAR),
             PodStatus.class,
             Map.of("podIPs", "ip", "hostIPs", "ip"),
             NodeStatus.class,
@@ -69,7 +69,7 @@ final class MergeKeys {
     }
 
     /** Returns a field's type, or its element type if it is a list or map. Returns null if the type is unknown. */
-    static @CheckForNull JavaType inside(JavaType owner, String field) {
+    static @CheckForNull JavaType valueType(JavaType owner, String field) {
         if (owner == null) {
             return null;
         }

@@ -39,7 +39,7 @@ public final class NewDeployment {
      * Reads the Deployment with the legacy parser, to find a release that was started with that parser. Empty if the
      * legacy parser rejects the file.
      */
-    public static Optional<Deployment> asReadBefore(String text, String namespace, String app) {
+    public static Optional<Deployment> readLegacy(String text, String namespace, String app) {
         try {
             return EarlierReading.deployment(text, namespace, app);
         } catch (YamlEngineException | IllegalArgumentException e) {

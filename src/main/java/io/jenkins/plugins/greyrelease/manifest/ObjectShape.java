@@ -48,9 +48,9 @@ public final class ObjectShape {
         all = fields.values().toArray(Field[]::new);
         filled = new boolean[all.length];
         try {
-            Object fresh = constructor.newInstance();
+            Object instance = constructor.newInstance();
             for (int i = 0; i < all.length; i++) {
-                filled[i] = all[i].get(fresh) != null;
+                filled[i] = all[i].get(instance) != null;
             }
         } catch (ReflectiveOperationException e) {
             throw new IllegalArgumentException("not a model class: " + type, e);
@@ -112,12 +112,12 @@ public final class ObjectShape {
     }
 
     /** Sets a field in place. Use this only on a copy that has not been shared yet. */
-    public static void set(Object fresh, String name, Object value) {
-        Field field = SHAPES.get(fresh.getClass()).fields.get(name);
+    public static void set(Object instance, String name, Object value) {
+        Field field = SHAPES.get(instance.getClass()).fields.get(name);
         try {
             if (field != null) {
-                field.set(fresh, value);
-            } else if (fresh instanceof GenericKubernetesResource generic) {
+                field.set(instance, value);
+            } else if (instance instanceof GenericKubernetesResource generic) {
                 Map<String, Object> properties = new LinkedHashMap<>(generic.getAdditionalProperties());
                 if (value == null) {
                     properties.remove(name);
@@ -126,7 +126,7 @@ public final class ObjectShape {
                 }
                 generic.setAdditionalProperties(properties);
             } else {
-                throw new IllegalArgumentException(fresh.getClass() + " has no field " + name);
+                throw new IllegalArgumentException(instance.getClass() + " has no field " + name);
             }
         } catch (IllegalAccessException e) {
             throw new IllegalStateException(e);

@@ -25,7 +25,7 @@ final class OtherFiles {
 
     private static final Pattern KUSTOMIZATION = Pattern.compile("(?i)kustomization(\\.ya?ml)?");
     private static final Pattern VALUES = Pattern.compile("(?i)(values.*|chart)\\.ya?ml");
-    private static final Set<String> OF_KUSTOMIZATIONS =
+    private static final Set<String> KUSTOMIZATION_KEYS =
             Set.of("resources", "bases", "namePrefix", "configMapGenerator", "patchesStrategicMerge", "patches");
     /** Built-in kinds that have removed API versions, keyed by the version that clusters serve. */
     private static final Map<String, Set<String>> SERVED = Map.of(
@@ -47,7 +47,7 @@ final class OtherFiles {
     private OtherFiles() {}
 
     /** Returns an explanation if the document is a recognized type that no cluster accepts. */
-    static Optional<String> known(String file, String apiVersion, String kind, Mapping document) {
+    static Optional<String> recognize(String file, String apiVersion, String kind, Mapping document) {
         Set<String> keys = document.entries().stream()
                 .filter(each -> each.key() instanceof Scalar)
                 .map(each -> ((Scalar) each.key()).text())
@@ -56,14 +56,14 @@ final class OtherFiles {
         if (apiVersion.startsWith("kustomize.config.k8s.io/")
                 || unmarked
                         && (KUSTOMIZATION.matcher(name(file)).matches()
-                                || keys.stream().anyMatch(OF_KUSTOMIZATIONS::contains))) {
+                                || keys.stream().anyMatch(KUSTOMIZATION_KEYS::contains))) {
             return Optional.of("a kustomization, which only kubectl applies; make manifests of it and name that file:"
-                    + " kubectl kustomize " + quoted(folder(file)) + " > manifests.yaml");
+                    + " kubectl kustomize " + quoted(directory(file)) + " > manifests.yaml");
         }
         if (apiVersion.matches("v[12]") && keys.contains("version") && !keys.contains("kind")
                 || unmarked && VALUES.matcher(name(file)).matches()) {
             return Optional.of("belongs to a Helm chart; make manifests of it and name that file: helm template "
-                    + quoted(folder(file)) + " > manifests.yaml");
+                    + quoted(directory(file)) + " > manifests.yaml");
         }
         if (kind.equals("PodSecurityPolicy") && apiVersion.endsWith("/v1beta1")) {
             return Optional.of("PodSecurityPolicy of " + apiVersion + " is not served: take it out; labels of the"
@@ -80,7 +80,7 @@ final class OtherFiles {
      * Returns the intended kind if this looks like a misspelling of a known one. Distinct but similar kinds, such as
      * PersistentVolume and PersistentVolumeClaim, differ in length by more than one letter.
      */
-    static Optional<String> meant(String apiVersion, String kind) {
+    static Optional<String> suggestKind(String apiVersion, String kind) {
         String plain = Normalizer.normalize(kind, Normalizer.Form.NFKC);
         List<String> known = KnownKinds.stored().stream()
                 .filter(each -> each.apiVersion().equals(apiVersion))
@@ -95,7 +95,7 @@ final class OtherFiles {
     }
 
     static String template(String file) {
-        String folder = folder(file);
+        String folder = directory(file);
         String chart = folder.replaceFirst("(^|/)templates(/.*)?$", "");
         return "a template of a Helm chart, with placeholders ({{ }}); make manifests of it and name that file: helm"
                 + " template " + quoted(chart.isEmpty() ? "." : chart) + " > manifests.yaml";
@@ -131,7 +131,7 @@ final class OtherFiles {
         return file.substring(file.replace('\\', '/').lastIndexOf('/') + 1);
     }
 
-    private static String folder(String file) {
+    private static String directory(String file) {
         int slash = file.replace('\\', '/').lastIndexOf('/');
         return slash < 0 ? "." : slash == 0 ? "/" : file.substring(0, slash);
     }

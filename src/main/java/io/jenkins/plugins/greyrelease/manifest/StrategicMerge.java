@@ -85,10 +85,10 @@ public final class StrategicMerge {
             target.remove(name);
         } else if (old instanceof ObjectNode into && value instanceof ObjectNode object) {
             boolean whole = MergeKeys.replaced(type, name);
-            target.set(name, whole ? object : apply(MergeKeys.inside(type, name), into, object));
+            target.set(name, whole ? object : apply(MergeKeys.valueType(type, name), into, object));
         } else if (old instanceof ArrayNode into && value instanceof ArrayNode list) {
             String key = MergeKeys.of(type, name);
-            target.set(name, key == null ? list : list(MergeKeys.inside(type, name), key, into, list));
+            target.set(name, key == null ? list : list(MergeKeys.valueType(type, name), key, into, list));
         } else {
             JsonNode clean = clean(value);
             if (clean == null) {
@@ -215,7 +215,7 @@ public final class StrategicMerge {
 
     /** Returns the merge key value that identifies an element in its list. */
     private static JsonNode id(JsonNode element, String key) {
-        if (key.equals(MergeKeys.ITSELF)) {
+        if (key.equals(MergeKeys.SCALAR)) {
             return element;
         }
         if (!element.has(key)) {

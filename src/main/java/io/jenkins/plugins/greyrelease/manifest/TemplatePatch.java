@@ -101,10 +101,11 @@ public record TemplatePatch(String json, Set<String> basis) {
         @Override
         public void unknown(YamlNode at, String path, Class<?> type, String field, Collection<String> known) {
             if (!field.startsWith(DIRECTIVE)) {
-                boolean ofPods = type == DeploymentSpec.class
+                boolean isPodField = type == DeploymentSpec.class
                         && ModelFields.of(PodSpec.class).containsKey(field);
-                String hint =
-                        ofPods ? "; fields of pods stand below spec.template.spec" : ProcessNames.hint(field, known);
+                String hint = isPodField
+                        ? "; fields of pods stand below spec.template.spec"
+                        : ProcessNames.hint(field, known);
                 add(at, path + ": a Deployment has no such field" + hint);
             }
         }
@@ -213,12 +214,12 @@ public record TemplatePatch(String json, Set<String> basis) {
     }
 
     /** Removes directives that were copied in with a new list item. The server drops them as unknown fields. */
-    private static JsonNode plain(JsonNode node) {
+    private static JsonNode withoutDirectives(JsonNode node) {
         if (node instanceof ObjectNode object) {
             object.remove(
                     names(object).filter(each -> each.startsWith(DIRECTIVE)).toList());
         }
-        node.forEach(TemplatePatch::plain);
+        node.forEach(TemplatePatch::withoutDirectives);
         return node;
     }
 
@@ -231,7 +232,7 @@ public record TemplatePatch(String json, Set<String> basis) {
         try {
             ObjectNode merged =
                     StrategicMerge.apply(PodTemplateSpec.class, ManifestJson.MAPPER.valueToTree(template), tree());
-            return ManifestJson.MAPPER.treeToValue(plain(merged), PodTemplateSpec.class);
+            return ManifestJson.MAPPER.treeToValue(withoutDirectives(merged), PodTemplateSpec.class);
         } catch (StrategicMerge.BadPatch e) {
             throw new ManifestException(List.of("the API server would not apply it: " + e.getMessage()));
         } catch (JsonProcessingException e) {

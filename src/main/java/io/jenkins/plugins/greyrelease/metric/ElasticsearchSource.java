@@ -32,7 +32,7 @@ public final class ElasticsearchSource implements MetricSource {
     /** The Elastic Common Schema fields for the response status and the request duration in nanoseconds. */
     private static final String STATUS = "http.response.status_code";
 
-    private static final String TOOK = "event.duration";
+    private static final String DURATION = "event.duration";
 
     /** Phrases, regular expressions and ranges of a query. A colon in them does not follow a field name. */
     private static final Pattern LITERAL =
@@ -41,13 +41,13 @@ public final class ElasticsearchSource implements MetricSource {
     private static final Pattern FIELD = Pattern.compile("(?<![^\\s(+!-])([@\\w][\\w.-]*+):([\\w.@-]*+)");
 
     /** More pods than any app has. A search may return up to 65,536 buckets. */
-    private static final int MOST_PODS = 10_000;
+    private static final int MAX_PODS = 10_000;
 
     /** The names of the fields that identify the pod that a document came from. */
     private record Fields(String pod, String namespace) {}
 
     /** The field names that Filebeat, Fluent Bit and OpenTelemetry use, with and without an index template. */
-    private static final List<Fields> KNOWN = List.of(
+    private static final List<Fields> KNOWN_FIELDS = List.of(
             new Fields("kubernetes.pod.name", "kubernetes.namespace"),
             new Fields("kubernetes.pod.name.keyword", "kubernetes.namespace.keyword"),
             new Fields("kubernetes.pod_name", "kubernetes.namespace_name"),
@@ -68,30 +68,30 @@ public final class ElasticsearchSource implements MetricSource {
 
     @Override
     public CompletableFuture<Map<String, PodCount>> counts(MetricServer server, MetricQuestion question) {
-        Own counted = question.requests().own().orElseGet(() -> usual(question.requests()));
+        Own counted = question.requests().own().orElseGet(() -> defaultCounters(question.requests()));
         List<String> needed = fieldsOf(counted.requests() + " " + counted.bad());
         String names = Stream.of(
-                        KNOWN.stream().flatMap(fields -> Stream.of(fields.pod(), fields.namespace())),
+                        KNOWN_FIELDS.stream().flatMap(fields -> Stream.of(fields.pod(), fields.namespace())),
                         needed.stream().flatMap(ElasticsearchSource::withParents),
                         needed.stream().map(field -> "*" + lastSegment(field)))
                 .flatMap(Function.identity())
                 .collect(Collectors.joining(","));
         return server.get("read the fields of the index", "/_field_caps?fields=" + names)
-                .thenCompose(answer -> {
-                    JsonNode there = answer.json().path("fields");
-                    if (!there.isObject()) {
-                        throw answer.unexpected("the answer has no fields");
+                .thenCompose(response -> {
+                    JsonNode indexFields = response.json().path("fields");
+                    if (!indexFields.isObject()) {
+                        throw response.unexpected("the answer has no fields");
                     }
-                    if (answer.json().path("indices").isEmpty()) {
+                    if (response.json().path("indices").isEmpty()) {
                         throw new QueryMismatchException(
                                 "no index matches " + server.url().replaceFirst("^https?://[^/]*", "")
                                         + "; the address ends with the name of the index");
                     }
-                    needed.forEach(field -> require(field, there));
+                    needed.forEach(field -> require(field, indexFields));
                     return server.post(
                             "count documents of " + question.pods().app(),
                             "/_search",
-                            search(question, counted, fields(there)));
+                            search(question, counted, fields(indexFields)));
                 })
                 .thenApply(ElasticsearchSource::counts);
     }
@@ -135,47 +135,50 @@ public final class ElasticsearchSource implements MetricSource {
         }
     }
 
-    private static Fields fields(JsonNode there) {
-        return KNOWN.stream()
-                .filter(fields -> isWhole(there.path(fields.pod())) && isWhole(there.path(fields.namespace())))
+    private static Fields fields(JsonNode indexFields) {
+        return KNOWN_FIELDS.stream()
+                .filter(fields -> isAggregatable(indexFields.path(fields.pod()))
+                        && isAggregatable(indexFields.path(fields.namespace())))
                 .findFirst()
                 .orElseThrow(() -> new QueryMismatchException("no document says which pod it is from; known are the"
-                        + " fields " + KNOWN.stream().map(Fields::pod).collect(Collectors.joining(", "))));
+                        + " fields " + KNOWN_FIELDS.stream().map(Fields::pod).collect(Collectors.joining(", "))));
     }
 
     /** Whether the field is aggregatable in every index that has it. */
-    private static boolean isWhole(JsonNode types) {
+    private static boolean isAggregatable(JsonNode types) {
         return !types.isEmpty()
                 && types.properties().stream()
                         .allMatch(type -> type.getValue().path("aggregatable").asBoolean());
     }
 
-    private static JsonNode search(MetricQuestion question, Own what, Fields fields) {
+    private static JsonNode search(MetricQuestion question, Own counters, Fields fields) {
         VersionPodNames pods = question.pods();
-        String chosen = "(" + fields.namespace() + ":\"" + pods.namespace() + "\" AND " + fields.pod() + ":/"
+        String podFilter = "(" + fields.namespace() + ":\"" + pods.namespace() + "\" AND " + fields.pod() + ":/"
                 + pods.pattern() + "/)";
         ObjectNode search = Json.createObjectNode().put("size", 0);
         ArrayNode filter = search.putObject("query").putObject("bool").putArray("filter");
-        filter.add(query(what.requests().replace(PODS, chosen)));
+        filter.add(query(counters.requests().replace(PODS, podFilter)));
         ObjectNode time = filter.addObject().putObject("range").putObject(TIME);
         time.put("gte", question.since().toString());
         question.until().ifPresent(until -> time.put("lt", until.toString()));
         // A custom query such as "PODS OR *" must not reach the documents of other pods.
-        filter.add(query(chosen));
+        filter.add(query(podFilter));
         ObjectNode each = search.putObject("aggs").putObject("pods");
-        each.putObject("terms").put("field", fields.pod()).put("size", MOST_PODS);
-        each.putObject("aggs").putObject("bad").set("filter", query(what.bad().replace(PODS, chosen)));
+        each.putObject("terms").put("field", fields.pod()).put("size", MAX_PODS);
+        each.putObject("aggs")
+                .putObject("bad")
+                .set("filter", query(counters.bad().replace(PODS, podFilter)));
         return search;
     }
 
-    private static Own usual(CountedRequests requests) {
+    private static Own defaultCounters(CountedRequests requests) {
         // An index such as filebeat-* also has the other log lines of the pods, which are not requests.
         return new Own(
-                PODS + " AND _exists_:" + (requests.slowerThan().isPresent() ? TOOK : STATUS),
+                PODS + " AND _exists_:" + (requests.slowerThan().isPresent() ? DURATION : STATUS),
                 PODS + " AND "
                         + requests.slowerThan()
                                 .map(Duration::toNanos)
-                                .map(limit -> TOOK + ":{" + limit + " TO *}")
+                                .map(limit -> DURATION + ":{" + limit + " TO *}")
                                 .orElse(STATUS + ":[500 TO *]"));
     }
 
@@ -185,16 +188,16 @@ public final class ElasticsearchSource implements MetricSource {
         return query;
     }
 
-    private static Map<String, PodCount> counts(HttpAnswer answer) {
-        JsonNode found = answer.json();
+    private static Map<String, PodCount> counts(HttpAnswer response) {
+        JsonNode found = response.json();
         if (found.path("timed_out").asBoolean()
                 || found.path("_shards").path("failed").asInt() > 0
                 || found.path("_clusters").path("skipped").asInt() > 0) {
-            throw answer.unexpected("only a part of the index was searched");
+            throw response.unexpected("only a part of the index was searched");
         }
         JsonNode pods = found.path("aggregations").path("pods").path("buckets");
         if (!pods.isArray()) {
-            throw answer.unexpected("the answer has no counts");
+            throw response.unexpected("the answer has no counts");
         }
         Map<String, PodCount> counts = new HashMap<>();
         for (JsonNode pod : pods) {

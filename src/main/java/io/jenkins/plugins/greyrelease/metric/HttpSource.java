@@ -29,20 +29,20 @@ public final class HttpSource implements MetricSource {
     @Override
     public CompletableFuture<Map<String, PodCount>> counts(MetricServer server, MetricQuestion question) {
         VersionPodNames pods = question.pods();
-        Map<String, String> asked = new LinkedHashMap<>();
-        asked.put("namespace", pods.namespace());
-        asked.put("app", pods.app());
-        asked.put("pods", pods.pattern());
-        asked.put("since", question.since().toString());
-        question.until().ifPresent(until -> asked.put("until", until.toString()));
-        asked.put("preset", question.requests().preset().words());
+        Map<String, String> parameters = new LinkedHashMap<>();
+        parameters.put("namespace", pods.namespace());
+        parameters.put("app", pods.app());
+        parameters.put("pods", pods.pattern());
+        parameters.put("since", question.since().toString());
+        question.until().ifPresent(until -> parameters.put("until", until.toString()));
+        parameters.put("preset", question.requests().preset().words());
         question.requests()
                 .slowerThan()
                 .map(Duration::toMillis)
-                .ifPresent(limit -> asked.put("slowerThanMillis", limit.toString()));
-        question.requests().own().map(Own::requests).ifPresent(all -> asked.put("requests", all));
-        question.requests().own().map(Own::bad).ifPresent(bad -> asked.put("bad", bad));
-        String query = asked.entrySet().stream()
+                .ifPresent(limit -> parameters.put("slowerThanMillis", limit.toString()));
+        question.requests().own().map(Own::requests).ifPresent(all -> parameters.put("requests", all));
+        question.requests().own().map(Own::bad).ifPresent(bad -> parameters.put("bad", bad));
+        String query = parameters.entrySet().stream()
                 .map(each -> each.getKey() + "=" + URLEncoder.encode(each.getValue(), StandardCharsets.UTF_8))
                 .collect(Collectors.joining("&"));
         return server.get("count requests of " + pods.app(), (server.url().contains("?") ? "&" : "?") + query)
@@ -61,17 +61,17 @@ public final class HttpSource implements MetricSource {
                                 + ". Make the server return the counts by pod name"));
     }
 
-    private static Map<String, PodCount> counts(HttpAnswer answer) {
-        JsonNode pods = answer.json().path("pods");
+    private static Map<String, PodCount> counts(HttpAnswer response) {
+        JsonNode pods = response.json().path("pods");
         if (!pods.isObject()) {
-            throw answer.unexpected("the answer has no 'pods'");
+            throw response.unexpected("the answer has no 'pods'");
         }
         Map<String, PodCount> counts = new HashMap<>();
         pods.properties().forEach(pod -> {
             JsonNode requests = pod.getValue().path("requests");
             JsonNode bad = pod.getValue().path("bad");
             if (!requests.isNumber() || !bad.isNumber()) {
-                throw answer.unexpected("'requests' and 'bad' of " + pod.getKey() + " are not both numbers");
+                throw response.unexpected("'requests' and 'bad' of " + pod.getKey() + " are not both numbers");
             }
             counts.put(pod.getKey(), new PodCount(requests.asDouble(), bad.asDouble()));
         });

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
  */
 public final class LinePattern {
     /** The maximum number of character reads while matching one line. */
-    private static final int MOST_LOOKS = 200_000;
+    private static final int MAX_READS = 200_000;
 
     private static final int LONGEST = 4000;
 
@@ -28,7 +28,7 @@ public final class LinePattern {
      *
      * @throws IllegalStateException if matching exceeds the limit on character reads
      */
-    boolean in(String line) {
+    boolean occursIn(String line) {
         return pattern.matcher(new CountedText(line.substring(0, Math.min(LONGEST, line.length()))))
                 .find();
     }
@@ -36,7 +36,7 @@ public final class LinePattern {
     /** A character sequence that throws after too many reads. */
     private final class CountedText implements CharSequence {
         private final String text;
-        private int looks;
+        private int reads;
 
         CountedText(String text) {
             this.text = text;
@@ -44,7 +44,7 @@ public final class LinePattern {
 
         @Override
         public char charAt(int index) {
-            if (++looks > MOST_LOOKS) {
+            if (++reads > MAX_READS) {
                 throw new AdvisedException("the pattern " + pattern + " takes too long", "write a simpler one");
             }
             return text.charAt(index);

@@ -18,20 +18,20 @@ import java.util.Optional;
  */
 final class LogCounter implements LogListener {
     /** The maximum number of characters to read between two polls. The rest of the interval is not counted. */
-    private static final int MOST_CHARACTERS = 5_000_000;
+    private static final int MAX_CHARACTERS = 5_000_000;
 
     private final Cluster cluster;
     private final LogSource source;
     private final LinePattern pattern;
     private final Scheduler scheduler;
-    private Watch open = () -> {};
+    private Watch watch = () -> {};
     private boolean reading;
     private Duration from;
     private double seconds;
     private long matched;
     private long lastMatch;
     private int characters;
-    private Optional<IllegalStateException> trouble = Optional.empty();
+    private Optional<IllegalStateException> failure = Optional.empty();
 
     /** @param source the log to follow; its start time is ignored */
     LogCounter(Cluster cluster, LogSource source, LinePattern pattern, Scheduler scheduler) {
@@ -43,15 +43,15 @@ final class LogCounter implements LogListener {
 
     /** Returns the counts since the first call. Reopens the log stream if it was closed. */
     synchronized PodCount count() {
-        pass();
+        addElapsedTime();
         characters = 0;
         if (!reading) {
             reading = true;
-            trouble = Optional.empty();
+            failure = Optional.empty();
             from = scheduler.elapsed();
             Optional<Instant> since = Optional.of(scheduler.now());
             Watch next = cluster.log(new LogSource(source.namespace(), source.pod(), source.container(), since), this);
-            open = next;
+            watch = next;
             if (!reading) {
                 next.close();
             }
@@ -63,17 +63,17 @@ final class LogCounter implements LogListener {
      * Returns the reason why the log could not be read since the last {@link #count}. Empty if the log was read, or if
      * the container is merely not running.
      */
-    synchronized Optional<IllegalStateException> trouble() {
-        return trouble;
+    synchronized Optional<IllegalStateException> failure() {
+        return failure;
     }
 
     synchronized void close() {
-        pass();
+        addElapsedTime();
         reading = false;
-        open.close();
+        watch.close();
     }
 
-    private void pass() {
+    private void addElapsedTime() {
         if (reading) {
             seconds += scheduler.elapsed().minus(from).toMillis() / 1000.0;
             from = scheduler.elapsed();
@@ -88,24 +88,24 @@ final class LogCounter implements LogListener {
         characters += text.length();
         try {
             // Lines are delivered again after a reconnect.
-            if (at.getEpochSecond() > lastMatch && pattern.in(text)) {
+            if (at.getEpochSecond() > lastMatch && pattern.occursIn(text)) {
                 lastMatch = at.getEpochSecond();
                 matched++;
             }
         } catch (IllegalStateException e) {
-            trouble = Optional.of(e);
+            failure = Optional.of(e);
             close();
         }
-        if (characters > MOST_CHARACTERS) {
+        if (characters > MAX_CHARACTERS) {
             close();
         }
     }
 
     @Override
     public synchronized void closed(Optional<KubeException> cause) {
-        pass();
+        addElapsedTime();
         reading = false;
-        trouble = cause.filter(each -> !each.passing())
+        failure = cause.filter(each -> !each.passing())
                 .filter(each -> each.reason() != KubeException.Reason.NOT_FOUND
                         && each.reason() != KubeException.Reason.INVALID)
                 .map(each -> new IllegalStateException(each.getMessage()));

@@ -26,26 +26,26 @@ public record MetricServer(String url, Supplier<ServiceLogin> login, HttpCaller 
     /**
      * Sends a GET request for JSON.
      *
-     * @param doing describes the operation in error messages, such as {@code count requests of shop/cart}
+     * @param operation describes the operation in error messages, such as {@code count requests of shop/cart}
      * @param path appended to {@link #url}; must already be URL-encoded
      * @return a future that fails with an {@link io.jenkins.plugins.greyrelease.http.HttpFailure} on error
      */
-    public CompletableFuture<HttpAnswer> get(String doing, String path) {
-        return caller.json(doing, "GET", URI.create(url + path), Optional.empty(), login.get());
+    public CompletableFuture<HttpAnswer> get(String operation, String path) {
+        return caller.json(operation, "GET", URI.create(url + path), Optional.empty(), login.get());
     }
 
     /** Like {@link #get}, with a custom timeout for expensive queries. */
-    public CompletableFuture<HttpAnswer> get(String doing, String path, Duration timeout) {
+    public CompletableFuture<HttpAnswer> get(String operation, String path, Duration timeout) {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url + path))
                 .header("Accept", "application/json")
                 .timeout(timeout);
         login.get().header().ifPresent(value -> request.header("Authorization", value));
-        return caller.send(doing, request.build());
+        return caller.send(operation, request.build());
     }
 
     /** Like {@link #get}, but posts a JSON body. */
-    public CompletableFuture<HttpAnswer> post(String doing, String path, JsonNode question) {
-        byte[] body = question.toString().getBytes(StandardCharsets.UTF_8);
-        return caller.json(doing, "POST", URI.create(url + path), Optional.of(body), login.get());
+    public CompletableFuture<HttpAnswer> post(String operation, String path, JsonNode query) {
+        byte[] body = query.toString().getBytes(StandardCharsets.UTF_8);
+        return caller.json(operation, "POST", URI.create(url + path), Optional.of(body), login.get());
     }
 }

@@ -38,15 +38,15 @@ public record MetricServers(
      * @throws IllegalStateException with a user-facing message if the source is missing or ambiguous, or cannot count
      *     these requests
      */
-    public static MetricServers chosen(List<MetricServers> all, Optional<String> name, CountedRequests requests) {
-        MetricServers chosen = chosen(all, name);
+    public static MetricServers select(List<MetricServers> all, Optional<String> name, CountedRequests requests) {
+        MetricServers chosen = select(all, name);
         boolean needsPrometheus = requests.isByService() || !requests.labels().equals(SeriesLabels.DEFAULT);
         if (needsPrometheus && !chosen.type().equals(PrometheusSource.NAME)) {
             throw new IllegalStateException("the source '" + chosen.name() + "' is of type " + chosen.type()
                     + ", but label names and metrics by Service need a Prometheus. Remove them, or set 'source'");
         }
-        chosen.source().get().objection(requests).ifPresent(why -> {
-            throw new IllegalStateException("the source '" + chosen.name() + "' cannot tell: " + why);
+        chosen.source().get().objection(requests).ifPresent(reason -> {
+            throw new IllegalStateException("the source '" + chosen.name() + "' cannot tell: " + reason);
         });
         return chosen;
     }
@@ -58,7 +58,7 @@ public record MetricServers(
      *     Prometheus
      */
     public static MetricServers prometheus(List<MetricServers> all, Optional<String> name) {
-        MetricServers chosen = chosen(all, name);
+        MetricServers chosen = select(all, name);
         if (!chosen.type().equals(PrometheusSource.NAME)) {
             throw new IllegalStateException(
                     "the source '" + chosen.name() + "' is no Prometheus, but of type " + chosen.type());
@@ -66,8 +66,8 @@ public record MetricServers(
         return chosen;
     }
 
-    private static MetricServers chosen(List<MetricServers> all, Optional<String> name) {
-        return name.map(given -> named(all, given)).orElseGet(() -> usual(all));
+    private static MetricServers select(List<MetricServers> all, Optional<String> name) {
+        return name.map(given -> named(all, given)).orElseGet(() -> defaultSource(all));
     }
 
     private static MetricServers named(List<MetricServers> all, String name) {
@@ -78,7 +78,7 @@ public record MetricServers(
                         + (all.isEmpty() ? "none is configured" : "there are " + names(all))));
     }
 
-    private static MetricServers usual(List<MetricServers> all) {
+    private static MetricServers defaultSource(List<MetricServers> all) {
         List<MetricServers> prometheus = all.stream()
                 .filter(each -> each.type().equals(PrometheusSource.NAME)
                         && !each.name().equals(ANY))

@@ -10,7 +10,7 @@ public record PodCount(double all, double bad) {
     private static final PodCount START = new PodCount(0, 0);
 
     /** Whether both counts are finite and non-negative. */
-    boolean isCount() {
+    boolean isValid() {
         return Double.isFinite(all) && Double.isFinite(bad) && all >= 0 && bad >= 0;
     }
 
@@ -25,7 +25,7 @@ public record PodCount(double all, double bad) {
      */
     PodCount since(PodCount earlier) {
         PodCount from = all < earlier.all ? START : earlier;
-        double more = all - from.all;
-        return new PodCount(more, Math.min(more, Math.max(0, bad - from.bad)));
+        double increase = all - from.all;
+        return new PodCount(increase, Math.min(increase, Math.max(0, bad - from.bad)));
     }
 }

@@ -22,7 +22,7 @@ public record Prometheus(MetricServer server) {
      * Slightly longer than the server's default query timeout of two minutes, so that the server's own error is
      * reported.
      */
-    private static final Duration LONGEST = Duration.ofSeconds(130);
+    private static final Duration SLOW_QUERY_TIMEOUT = Duration.ofSeconds(130);
 
     /**
      * Makes Thanos and VictoriaMetrics fail a query when a store is down. By default they return the data of the other
@@ -47,38 +47,38 @@ public record Prometheus(MetricServer server) {
     /**
      * Runs an instant query.
      *
-     * @param doing describes the operation in error messages, in place of the long query
+     * @param operation describes the operation in error messages, in place of the long query
      * @param query must return a vector
      * @param at a time in the past, or empty for the server's current time
      * @return a future that fails with {@link HttpFailure} on error
      */
-    public CompletableFuture<List<Series>> series(String doing, String query, Optional<Instant> at) {
-        return server.get(doing, path(query, at)).thenApply(answer -> read(data(doing, answer, "vector")));
+    public CompletableFuture<List<Series>> series(String operation, String query, Optional<Instant> at) {
+        return server.get(operation, path(query, at)).thenApply(answer -> read(data(operation, answer, "vector")));
     }
 
     /**
      * Runs an instant query that may take minutes.
      *
-     * @param doing describes the operation in error messages, in place of the long query
+     * @param operation describes the operation in error messages, in place of the long query
      */
-    public CompletableFuture<List<Series>> series(String doing, String query, Instant at) {
-        return server.get(doing, path(query, Optional.of(at)), LONGEST)
-                .thenApply(answer -> read(data(doing, answer, "vector")));
+    public CompletableFuture<List<Series>> series(String operation, String query, Instant at) {
+        return server.get(operation, path(query, Optional.of(at)), SLOW_QUERY_TIMEOUT)
+                .thenApply(answer -> read(data(operation, answer, "vector")));
     }
 
     /**
      * Runs a range query, which may take minutes.
      *
-     * @param doing describes the operation in error messages
+     * @param operation describes the operation in error messages
      * @return a future that fails with {@link HttpFailure} on error
      */
     public CompletableFuture<List<SeriesOverTime>> overTime(
-            String doing, String query, Instant from, Instant to, Duration step) {
+            String operation, String query, Instant from, Instant to, Duration step) {
         String path = "/api/v1/query_range?query=" + URLEncoder.encode(query, StandardCharsets.UTF_8) + COMPLETE
                 + "&start=" + from + "&end=" + to + "&step=" + step.toSeconds();
-        return server.get(doing, path, LONGEST).thenApply(answer -> {
+        return server.get(operation, path, SLOW_QUERY_TIMEOUT).thenApply(answer -> {
             List<SeriesOverTime> all = new ArrayList<>();
-            for (JsonNode series : data(doing, answer, "matrix").path("result")) {
+            for (JsonNode series : data(operation, answer, "matrix").path("result")) {
                 SortedMap<Instant, Double> values = new TreeMap<>();
                 for (JsonNode value : series.path("values")) {
                     double number = number(value.path(1).asText());
@@ -93,22 +93,22 @@ public record Prometheus(MetricServer server) {
     }
 
     /** The current values of a query that returns a vector or a scalar. Fails with {@link HttpFailure}. */
-    public CompletableFuture<List<Series>> current(String doing, String query) {
-        return server.get(doing, path(query, Optional.empty()))
-                .thenApply(answer -> read(data(doing, answer, "vector", "scalar")));
+    public CompletableFuture<List<Series>> current(String operation, String query) {
+        return server.get(operation, path(query, Optional.empty()))
+                .thenApply(answer -> read(data(operation, answer, "vector", "scalar")));
     }
 
     /** @param types the accepted result types */
-    private JsonNode data(String doing, HttpAnswer answer, String... types) {
+    private JsonNode data(String operation, HttpAnswer answer, String... types) {
         JsonNode response = answer.json();
         if (response.path("isPartial").asBoolean()) {
-            throw unexpected(doing, "the response is partial", "check the server's storage nodes");
+            throw unexpected(operation, "the response is partial", "check the server's storage nodes");
         }
         JsonNode data = response.path("data");
         String type = data.path("resultType").asText();
         if (!List.of(types).contains(type)) {
             throw unexpected(
-                    doing,
+                    operation,
                     "the answer is no " + String.join(" or ", types) + " but '" + type + "'",
                     "check address and query");
         }
@@ -148,7 +148,7 @@ public record Prometheus(MetricServer server) {
         return Double.parseDouble(text.replace("Inf", "Infinity"));
     }
 
-    private HttpFailure unexpected(String doing, String what, String advice) {
-        return HttpFailure.unexpected(server.caller().system(), doing, what, advice);
+    private HttpFailure unexpected(String operation, String problem, String advice) {
+        return HttpFailure.unexpected(server.caller().system(), operation, problem, advice);
     }
 }

@@ -30,10 +30,10 @@ public final class SkyWalkingSource implements MetricSource {
     private static final DateTimeFormatter MINUTE = DateTimeFormatter.ofPattern("yyyy-MM-dd HHmm");
 
     /** SkyWalking rejects queries with more than 3,000 fields, and each instance needs about 20. */
-    private static final int AT_ONCE = 100;
+    private static final int INSTANCES_PER_QUERY = 100;
 
     /** {@code service_instance_sla} reports the success rate in parts per 10,000, rounded down. */
-    private static final int WHOLE = 10_000;
+    private static final int SLA_SCALE = 10_000;
 
     /**
      * An instance of a service.
@@ -59,13 +59,13 @@ public final class SkyWalkingSource implements MetricSource {
 
     @Override
     public CompletableFuture<Map<String, PodCount>> counts(MetricServer server, MetricQuestion question) {
-        return asked(
+        return graphQl(
                         server,
                         "list services",
                         "getTimeInfo { timezone currentTimestamp } listServices { id name shortName }")
-                .thenCompose(said -> {
-                    String duration = duration(said, question);
-                    return instances(server, question.pods(), said.data().path("listServices"), duration)
+                .thenCompose(response -> {
+                    String duration = duration(response, question);
+                    return instances(server, question.pods(), response.data().path("listServices"), duration)
                             .thenCompose(pods -> counts(server, pods, duration));
                 });
     }
@@ -77,9 +77,9 @@ public final class SkyWalkingSource implements MetricSource {
      */
     private record Said(HttpAnswer answer, JsonNode data) {}
 
-    private static CompletableFuture<Said> asked(MetricServer server, String doing, String query) {
+    private static CompletableFuture<Said> graphQl(MetricServer server, String operation, String query) {
         ObjectNode question = Json.createObjectNode().put("query", "{ " + query + " }");
-        return server.post(doing, "/graphql", question).thenApply(answer -> {
+        return server.post(operation, "/graphql", question).thenApply(answer -> {
             JsonNode json = answer.json();
             if (!json.path("errors").isEmpty() || !json.path("data").isObject()) {
                 throw answer.unexpected(
@@ -90,8 +90,8 @@ public final class SkyWalkingSource implements MetricSource {
     }
 
     /** The time range from the gate's first minute to the current minute, by the server's clock. */
-    private static String duration(Said said, MetricQuestion question) {
-        JsonNode time = said.data().path("getTimeInfo");
+    private static String duration(Said response, MetricQuestion question) {
+        JsonNode time = response.data().path("getTimeInfo");
         try {
             ZoneOffset zone = ZoneOffset.of(time.path("timezone").asText());
             Instant until = question.until()
@@ -100,14 +100,14 @@ public final class SkyWalkingSource implements MetricSource {
             return "{start: \"" + MINUTE.format(question.since().atOffset(zone)) + "\", end: \""
                     + MINUTE.format(until.atOffset(zone)) + "\", step: MINUTE}";
         } catch (DateTimeException e) {
-            throw said.answer().unexpected("its time zone cannot be read: " + time);
+            throw response.answer().unexpected("its time zone cannot be read: " + time);
         }
     }
 
     private static CompletableFuture<List<Instance>> instances(
             MetricServer server, VersionPodNames pods, JsonNode services, String duration) {
         List<JsonNode> own = Json.elements(services)
-                .filter(service -> isOf(pods, service.path("shortName").asText()))
+                .filter(service -> isAppService(pods, service.path("shortName").asText()))
                 .toList();
         if (own.isEmpty()) {
             // The other services may belong to namespaces that the run may not use.
@@ -122,15 +122,16 @@ public final class SkyWalkingSource implements MetricSource {
         }
         List<String> lists = new ArrayList<>();
         for (int i = 0; i < own.size(); i++) {
-            lists.add("s" + i + ": listInstances(serviceId: " + text(own.get(i).path("id")) + ", duration: " + duration
-                    + ") { name attributes { name value } }");
+            lists.add(
+                    "s" + i + ": listInstances(serviceId: " + quoted(own.get(i).path("id")) + ", duration: " + duration
+                            + ") { name attributes { name value } }");
         }
-        return asked(server, "list the pods of " + pods.app(), String.join(" ", lists))
-                .thenApply(said -> {
+        return graphQl(server, "list the pods of " + pods.app(), String.join(" ", lists))
+                .thenApply(response -> {
                     List<Instance> found = new ArrayList<>();
                     for (int i = 0; i < own.size(); i++) {
                         String service = own.get(i).path("name").asText();
-                        for (JsonNode instance : said.data().path("s" + i)) {
+                        for (JsonNode instance : response.data().path("s" + i)) {
                             pod(instance, pods)
                                     .ifPresent(pod -> found.add(new Instance(
                                             service, instance.path("name").asText(), pod)));
@@ -141,7 +142,7 @@ public final class SkyWalkingSource implements MetricSource {
     }
 
     /** An agent reports its configured service name; a mesh appends the namespace. */
-    private static boolean isOf(VersionPodNames pods, String service) {
+    private static boolean isAppService(VersionPodNames pods, String service) {
         return service.equals(pods.app()) || service.equals(pods.app() + "." + pods.namespace());
     }
 
@@ -158,13 +159,13 @@ public final class SkyWalkingSource implements MetricSource {
     private static CompletableFuture<Map<String, PodCount>> counts(
             MetricServer server, List<Instance> pods, String duration) {
         List<CompletableFuture<Map<String, PodCount>>> parts = new ArrayList<>();
-        for (int i = 0; i < pods.size(); i += AT_ONCE) {
-            List<Instance> some = pods.subList(i, Math.min(pods.size(), i + AT_ONCE));
+        for (int i = 0; i < pods.size(); i += INSTANCES_PER_QUERY) {
+            List<Instance> some = pods.subList(i, Math.min(pods.size(), i + INSTANCES_PER_QUERY));
             String query = IntStream.range(0, some.size())
                     .mapToObj(j -> metric("calls" + j, "service_instance_cpm", some.get(j), duration)
                             + metric("good" + j, "service_instance_sla", some.get(j), duration))
                     .collect(Collectors.joining());
-            parts.add(asked(server, "count calls", query).thenApply(said -> counts(said, some)));
+            parts.add(graphQl(server, "count calls", query).thenApply(response -> counts(response, some)));
         }
         return Futures.all(parts).thenApply(all -> {
             Map<String, PodCount> counts = new HashMap<>();
@@ -175,21 +176,21 @@ public final class SkyWalkingSource implements MetricSource {
 
     private static String metric(String alias, String name, Instance pod, String duration) {
         return alias + ": execExpression(expression: \"" + name + "\", entity: {serviceName: "
-                + text(TextNode.valueOf(pod.service())) + ", normal: true, serviceInstanceName: "
-                + text(TextNode.valueOf(pod.name())) + "}, duration: " + duration
+                + quoted(TextNode.valueOf(pod.service())) + ", normal: true, serviceInstanceName: "
+                + quoted(TextNode.valueOf(pod.name())) + "}, duration: " + duration
                 + ") { error results { values { id value } } } ";
     }
 
     /** Quotes a string for GraphQL, which uses the same syntax as JSON. */
-    private static String text(JsonNode text) {
+    private static String quoted(JsonNode text) {
         return text.toString();
     }
 
-    private static Map<String, PodCount> counts(Said said, List<Instance> pods) {
+    private static Map<String, PodCount> counts(Said response, List<Instance> pods) {
         Map<String, PodCount> counts = new HashMap<>();
         for (int i = 0; i < pods.size(); i++) {
-            Map<String, Long> calls = minutes(said, "calls" + i);
-            Map<String, Long> good = minutes(said, "good" + i);
+            Map<String, Long> calls = minutes(response, "calls" + i);
+            Map<String, Long> good = minutes(response, "good" + i);
             long all = 0;
             long bad = 0;
             for (Map.Entry<String, Long> minute : calls.entrySet()) {
@@ -208,13 +209,13 @@ public final class SkyWalkingSource implements MetricSource {
 
     /** The smallest number of errors that gives this success rate. Exact for up to 10,000 calls a minute. */
     private static long errors(long calls, long good) {
-        return good >= WHOLE ? 0 : calls * (WHOLE - good - 1) / WHOLE + 1;
+        return good >= SLA_SCALE ? 0 : calls * (SLA_SCALE - good - 1) / SLA_SCALE + 1;
     }
 
-    private static Map<String, Long> minutes(Said said, String alias) {
-        JsonNode result = said.data().path(alias);
+    private static Map<String, Long> minutes(Said response, String alias) {
+        JsonNode result = response.data().path(alias);
         if (result.path("error").isTextual()) {
-            throw said.answer().unexpected("it says " + result.path("error").asText());
+            throw response.answer().unexpected("it says " + result.path("error").asText());
         }
         Map<String, Long> minutes = new HashMap<>();
         for (JsonNode value : result.path("results").path(0).path("values")) {

@@ -18,8 +18,8 @@ public record VersionCounts(long canary, long canaryBad, long stable, long stabl
         return pod.canary() ? new VersionCounts(all, bad, 0, 0) : new VersionCounts(0, 0, all, bad);
     }
 
-    public VersionCounts plus(VersionCounts more) {
+    public VersionCounts plus(VersionCounts other) {
         return new VersionCounts(
-                canary + more.canary, canaryBad + more.canaryBad, stable + more.stable, stableBad + more.stableBad);
+                canary + other.canary, canaryBad + other.canaryBad, stable + other.stable, stableBad + other.stableBad);
     }
 }

@@ -25,14 +25,14 @@ import java.util.stream.Stream;
  */
 public final class VersionLogs {
     /** The maximum number of logs to follow per version, because each log holds a connection open. */
-    private static final int MOST_LOGS = 10;
+    private static final int MAX_LOGS = 10;
 
     private static final String DEFAULT_CONTAINER = "kubectl.kubernetes.io/default-container";
 
     private final Cluster cluster;
     private final Target target;
     private final Scheduler scheduler;
-    private final Duration begun;
+    private final Duration startedAt;
     private final Map<String, LogCounter> counters = new TreeMap<>();
 
     /**
@@ -61,14 +61,14 @@ public final class VersionLogs {
         this.cluster = cluster;
         this.target = target;
         this.scheduler = scheduler;
-        this.begun = scheduler.elapsed();
+        this.startedAt = scheduler.elapsed();
     }
 
     /** Takes the next reading. Fails if pods cannot be listed or a log cannot be read. */
     public CompletableFuture<Reading> read() {
-        CompletableFuture<List<Pod>> old =
+        CompletableFuture<List<Pod>> oldPods =
                 target.stable().map(this::pods).orElse(CompletableFuture.completedFuture(List.of()));
-        return pods(target.canary()).thenCombineAsync(old, this::counted, scheduler);
+        return pods(target.canary()).thenCombineAsync(oldPods, this::counted, scheduler);
     }
 
     private CompletableFuture<List<Pod>> pods(LabelSelector selector) {
@@ -78,33 +78,33 @@ public final class VersionLogs {
                 .toList());
     }
 
-    private Reading counted(List<Pod> fresh, List<Pod> old) {
-        Optional<IllegalStateException> trouble = counters.values().stream()
-                .flatMap(each -> each.trouble().stream())
+    private Reading counted(List<Pod> newPods, List<Pod> oldPods) {
+        Optional<IllegalStateException> failure = counters.values().stream()
+                .flatMap(each -> each.failure().stream())
                 .findFirst();
         Reading reading = new Reading(new HashMap<>(), new HashMap<>());
-        Map<String, LogCounter> left = new TreeMap<>(counters);
-        count(fresh, true, reading, left);
-        count(old, false, reading, left);
-        left.forEach((name, counter) -> {
+        Map<String, LogCounter> unused = new TreeMap<>(counters);
+        count(newPods, true, reading, unused);
+        count(oldPods, false, reading, unused);
+        unused.forEach((name, counter) -> {
             counter.close();
             counters.remove(name);
         });
-        if (trouble.isPresent()) {
-            throw trouble.get();
+        if (failure.isPresent()) {
+            throw failure.get();
         }
         return reading;
     }
 
-    private void count(List<Pod> pods, boolean canary, Reading reading, Map<String, LogCounter> left) {
-        double passed = scheduler.elapsed().minus(begun).toMillis() / 1000.0;
+    private void count(List<Pod> pods, boolean canary, Reading reading, Map<String, LogCounter> unused) {
+        double elapsedSeconds = scheduler.elapsed().minus(startedAt).toMillis() / 1000.0;
         int logs = 0;
         for (Pod pod : pods) {
             String name = pod.getMetadata().getName();
             CountedPod counted = new CountedPod(cluster.name(), name, canary);
-            reading.restarts().put(counted, new PodCount(passed, restarts(pod)));
-            if (logs++ < MOST_LOGS) {
-                left.remove(name);
+            reading.restarts().put(counted, new PodCount(elapsedSeconds, restarts(pod)));
+            if (logs++ < MAX_LOGS) {
+                unused.remove(name);
                 LogCounter counter = counters.computeIfAbsent(
                         name,
                         each -> new LogCounter(

@@ -36,7 +36,7 @@ public record VersionMetrics(
         return source.counts(server, question).thenCombine(inCluster, (counts, isInCluster) -> {
             Map<CountedPod, PodCount> read = new HashMap<>();
             counts.forEach((name, count) -> {
-                if (count.isCount() && question.includes(name) && isInCluster.test(name)) {
+                if (count.isValid() && question.includes(name) && isInCluster.test(name)) {
                     read.put(new CountedPod(scope.cluster(), name, question.isCanary(name)), count);
                 }
             });

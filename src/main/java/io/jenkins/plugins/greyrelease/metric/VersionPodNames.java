@@ -13,17 +13,17 @@ import java.util.regex.Pattern;
  */
 public record VersionPodNames(String namespace, String app, String stable, String canary) {
     /** Kubernetes truncates a generated name to this length before it appends the random suffix. */
-    private static final int LONGEST_BEGINNING = 58;
+    private static final int MAX_PREFIX_LENGTH = 58;
 
     private static final String RELEASE = ".....-";
 
     public VersionPodNames {
-        int room = LONGEST_BEGINNING - app.length() - 1 - RELEASE.length();
-        stable = cut(stable, room);
-        canary = cut(canary, room);
+        int room = MAX_PREFIX_LENGTH - app.length() - 1 - RELEASE.length();
+        stable = truncate(stable, room);
+        canary = truncate(canary, room);
     }
 
-    private static String cut(String hash, int room) {
+    private static String truncate(String hash, int room) {
         return hash.substring(0, Math.min(hash.length(), Math.max(0, room)));
     }
 

@@ -42,7 +42,7 @@ public record Destination(
     }
 
     /** Whether this destination subscribes to the notification. */
-    boolean wants(Notice notice) {
+    boolean accepts(Notice notice) {
         return events.isEmpty() || events.contains(notice.kind()) || notice.kind() == Kind.TEST;
     }
 }

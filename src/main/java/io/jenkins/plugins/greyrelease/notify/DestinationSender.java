@@ -14,19 +14,19 @@ import java.util.function.Consumer;
  * <p>Thread-safe.
  */
 final class DestinationSender {
-    static final int LONGEST_QUEUE = 1_000;
+    static final int MAX_QUEUE_LENGTH = 1_000;
 
-    private static final int REMEMBERED = 1_000;
+    private static final int MAX_RECENT_IDS = 1_000;
 
     private final String name;
     private final Executor executor;
     private final Consumer<String> log;
     private final Deque<Runnable> waiting = new ArrayDeque<>();
-    private final RecentIds told = new RecentIds(REMEMBERED);
+    private final RecentIds recentIds = new RecentIds(MAX_RECENT_IDS);
     private boolean sending;
     private boolean failing;
     private boolean full;
-    private long lost;
+    private long dropped;
     private CompletableFuture<Void> idle = CompletableFuture.completedFuture(null);
 
     /** @param name the name of the destination */
@@ -37,31 +37,31 @@ final class DestinationSender {
     }
 
     /** Queues a notification, unless one with the same id was queued recently. */
-    void take(Destination to, Notice notice) {
+    void enqueue(Destination to, Notice notice) {
         boolean overflows = false;
-        boolean begins;
+        boolean starts;
         synchronized (this) {
-            if (!told.add(notice.id())) {
+            if (!recentIds.add(notice.id())) {
                 return;
             }
             waiting.add(() -> send(to, notice));
-            if (waiting.size() > LONGEST_QUEUE) {
+            if (waiting.size() > MAX_QUEUE_LENGTH) {
                 waiting.remove();
-                lost++;
+                dropped++;
                 overflows = !full;
                 full = true;
             }
-            begins = !sending;
+            starts = !sending;
             sending = true;
-            if (begins) {
+            if (starts) {
                 idle = new CompletableFuture<>();
             }
         }
         if (overflows) {
-            log.accept("notification '" + name + "': " + LONGEST_QUEUE
+            log.accept("notification '" + name + "': " + MAX_QUEUE_LENGTH
                     + " events wait for it, the oldest are dropped from now on");
         }
-        if (begins) {
+        if (starts) {
             executor.execute(this::next);
         }
     }
@@ -72,23 +72,23 @@ final class DestinationSender {
     }
 
     private void next() {
-        Runnable one;
+        Runnable task;
         CompletableFuture<Void> done;
         synchronized (this) {
-            one = waiting.poll();
-            sending = one != null;
+            task = waiting.poll();
+            sending = task != null;
             done = idle;
         }
-        if (one == null) {
+        if (task == null) {
             done.complete(null);
         } else {
-            one.run();
+            task.run();
         }
     }
 
     private void send(Destination to, Notice notice) {
         NoticeDelivery.send(to, notice).whenComplete((sent, failure) -> {
-            said(notice, failure);
+            logResult(notice, failure);
             executor.execute(this::next);
         });
     }
@@ -96,21 +96,21 @@ final class DestinationSender {
     /**
      * Logs only the first failure and the first success after it. Otherwise a receiver that is down would fill the log.
      */
-    private void said(Notice notice, Throwable failure) {
+    private void logResult(Notice notice, Throwable failure) {
         String line = "";
         synchronized (this) {
             if (failure != null) {
-                lost++;
+                dropped++;
                 line = failing
                         ? ""
                         : HttpFailure.words(failure) + ". The event " + notice.id()
                                 + " is dropped; so are those that follow, until it is taken again";
                 failing = true;
-            } else if (lost > 0) {
-                line = "notification '" + name + "' takes events again; " + lost + " were dropped meanwhile";
+            } else if (dropped > 0) {
+                line = "notification '" + name + "' takes events again; " + dropped + " were dropped meanwhile";
                 failing = false;
                 full = false;
-                lost = 0;
+                dropped = 0;
             }
         }
         if (!line.isEmpty()) {

@@ -29,14 +29,14 @@ public record Notice(
         int batches,
         String outcome,
         String text) {
-    private static final int LONGEST = 2_000;
+    private static final int MAX_TEXT_LENGTH = 2_000;
     /** The path of the approval page, relative to a Jenkins run. Only Jenkins runs have a URL. */
-    private static final String VOTES = "grey-approvals/";
+    private static final String APPROVALS_PATH = "grey-approvals/";
 
     public Notice {
         clusters = List.copyOf(clusters);
         String line = text.replaceAll("[\\s\\p{Cntrl}]+", " ").strip();
-        text = line.length() <= LONGEST ? line : line.substring(0, LONGEST) + "…";
+        text = line.length() <= MAX_TEXT_LENGTH ? line : line.substring(0, MAX_TEXT_LENGTH) + "…";
     }
 
     /**
@@ -45,13 +45,13 @@ public record Notice(
      * @param url the URL of the sender; empty if unknown
      */
     public static Notice test(Instant at, String url, String text) {
-        Run nobody = new Run(Kind.TEST.word(), url);
-        return new Notice("test/" + at, at, Kind.TEST, nobody, Optional.empty(), List.of(), 0, 0, "", text);
+        Run testRun = new Run(Kind.TEST.word(), url);
+        return new Notice("test/" + at, at, Kind.TEST, testRun, Optional.empty(), List.of(), 0, 0, "", text);
     }
 
     /** The URL of the run's page, or of its approval page if a vote is open. Empty if the run has no URL. */
     public String page() {
-        return run.ballot().isPresent() && !run.url().isEmpty() ? run.url() + VOTES : run.url();
+        return run.ballot().isPresent() && !run.url().isEmpty() ? run.url() + APPROVALS_PATH : run.url();
     }
 
     /**

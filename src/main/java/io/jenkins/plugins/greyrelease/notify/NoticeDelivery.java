@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 /** Sends one notification to one destination. */
 public final class NoticeDelivery {
     /** Six attempts take at most eleven minutes, which is less than the 15 minutes for which a signature is valid. */
-    static final RetryPolicy PATIENCE = new RetryPolicy(
+    static final RetryPolicy RETRY_POLICY = new RetryPolicy(
             6, Duration.ofSeconds(1), Duration.ofMinutes(1), Duration.ofMinutes(2), Duration.ofSeconds(10));
 
     private NoticeDelivery() {}
@@ -25,19 +25,19 @@ public final class NoticeDelivery {
      * @return a future that fails with an {@link HttpFailure} on error
      */
     public static CompletableFuture<Void> send(Destination to, Notice notice) {
-        return send(to, notice, to.client().repeating(PATIENCE));
+        return send(to, notice, to.client().repeating(RETRY_POLICY));
     }
 
     /** Like {@link #send}, but without retries, for a user who is waiting for the result. */
-    public static CompletableFuture<Void> tried(Destination to, Notice notice) {
-        return send(to, notice, to.client().repeating(PATIENCE.once()));
+    public static CompletableFuture<Void> sendOnce(Destination to, Notice notice) {
+        return send(to, notice, to.client().repeating(RETRY_POLICY.once()));
     }
 
     /**
      * Only these two exception types have user-facing messages. The message of any other exception might contain a
      * secret.
      */
-    private static String words(RuntimeException thrown) {
+    private static String describe(RuntimeException thrown) {
         return thrown instanceof IllegalStateException || thrown instanceof IllegalArgumentException
                 ? thrown.getMessage()
                 : "its secret or login cannot be read: " + thrown.getClass().getSimpleName();
@@ -45,7 +45,7 @@ public final class NoticeDelivery {
 
     private static CompletableFuture<Void> send(Destination to, Notice notice, RetryingClient client) {
         String system = "notification '" + to.name() + "'";
-        String doing = "send " + notice.kind().word();
+        String operation = "send " + notice.kind().word();
         try {
             NoticeForm form = to.form().get();
             NoticeReceiver receiver =
@@ -58,15 +58,16 @@ public final class NoticeDelivery {
             HttpCaller caller = new HttpCaller(system, client).quiet();
             // The format may have added a token to the URL, and the server might echo it.
             return (written.url().equals(to.url()) ? caller : caller.quotingNothing())
-                    .send(doing, request.build())
-                    .thenAccept(reply -> form.refusal(reply.text()).ifPresent(why -> {
-                        String words = receiver.redaction().apply(why);
-                        throw new HttpFailure(system, doing, Reason.INVALID, reply.status(), words, "");
+                    .send(operation, request.build())
+                    .thenAccept(reply -> form.refusal(reply.text()).ifPresent(reason -> {
+                        String message = receiver.redaction().apply(reason);
+                        throw new HttpFailure(system, operation, Reason.INVALID, reply.status(), message, "");
                     }));
         } catch (RuntimeException e) {
             // The secret is unavailable or the credentials are invalid. Fail the future so that later notifications are
             // not blocked forever.
-            return CompletableFuture.failedFuture(new HttpFailure(system, doing, Reason.UNAUTHORIZED, 0, words(e), ""));
+            return CompletableFuture.failedFuture(
+                    new HttpFailure(system, operation, Reason.UNAUTHORIZED, 0, describe(e), ""));
         }
     }
 }

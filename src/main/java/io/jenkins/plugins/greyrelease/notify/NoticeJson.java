@@ -24,13 +24,13 @@ public final class NoticeJson {
         tree.put("at", notice.at().truncatedTo(ChronoUnit.SECONDS).toString());
         tree.put("text", notice.text());
         ObjectNode run = tree.putObject("run").put("id", notice.run().id());
-        said(run, "url", notice.run().url());
+        putIfNotEmpty(run, "url", notice.run().url());
         notice.release().ifPresent(release -> {
             ObjectNode subject = tree.putObject("release");
-            said(subject, "id", release.id());
-            said(subject, "app", release.app());
-            said(subject, "namespace", release.namespace());
-            said(subject, "image", release.image());
+            putIfNotEmpty(subject, "id", release.id());
+            putIfNotEmpty(subject, "app", release.app());
+            putIfNotEmpty(subject, "namespace", release.namespace());
+            putIfNotEmpty(subject, "image", release.image());
         });
         if (!notice.clusters().isEmpty()) {
             notice.clusters().forEach(tree.putArray("clusters")::add);
@@ -41,14 +41,14 @@ public final class NoticeJson {
         if (notice.batches() > 0) {
             tree.put("batches", notice.batches());
         }
-        said(tree, "outcome", notice.outcome());
+        putIfNotEmpty(tree, "outcome", notice.outcome());
         notice.run().ballot().ifPresent(ballot -> tree.putObject("approval")
                 .put("id", ballot.approval())
                 .put("code", ballot.code()));
         return Json.bytes(tree);
     }
 
-    private static void said(ObjectNode node, String key, String text) {
+    private static void putIfNotEmpty(ObjectNode node, String key, String text) {
         if (!text.isEmpty()) {
             node.put(key, text);
         }

@@ -11,5 +11,5 @@ public interface NoticeListener {
     NoticeListener NONE = notice -> {};
 
     /** Handles an event. The same event may be delivered again with the same id. */
-    void hear(Notice notice);
+    void onNotice(Notice notice);
 }

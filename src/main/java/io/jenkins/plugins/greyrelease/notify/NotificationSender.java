@@ -17,7 +17,7 @@ public final class NotificationSender implements NoticeListener {
     private final Supplier<List<Destination>> destinations;
     private final Executor executor;
     private final Consumer<String> log;
-    private final Map<String, DestinationSender> sender = new TreeMap<>();
+    private final Map<String, DestinationSender> senders = new TreeMap<>();
 
     /**
      * @param destinations supplies the current configuration; may throw if it is invalid
@@ -31,7 +31,7 @@ public final class NotificationSender implements NoticeListener {
     }
 
     @Override
-    public void hear(Notice notice) {
+    public void onNotice(Notice notice) {
         List<Destination> all;
         try {
             all = destinations.get();
@@ -39,17 +39,17 @@ public final class NotificationSender implements NoticeListener {
             log.accept("nobody is notified of " + notice.id() + ": " + e.getMessage());
             return;
         }
-        all.stream().filter(each -> each.wants(notice)).forEach(each -> destinationSender(each.name())
-                .take(each, notice));
+        all.stream().filter(each -> each.accepts(notice)).forEach(each -> destinationSender(each.name())
+                .enqueue(each, notice));
     }
 
     private synchronized DestinationSender destinationSender(String name) {
-        return sender.computeIfAbsent(name, same -> new DestinationSender(same, executor, log));
+        return senders.computeIfAbsent(name, same -> new DestinationSender(same, executor, log));
     }
 
     /** Completes when all queues are empty. */
     public synchronized CompletableFuture<Void> idle() {
         return CompletableFuture.allOf(
-                sender.values().stream().map(DestinationSender::idle).toArray(CompletableFuture<?>[]::new));
+                senders.values().stream().map(DestinationSender::idle).toArray(CompletableFuture<?>[]::new));
     }
 }

@@ -7,27 +7,27 @@ import java.util.Set;
 
 /** A bounded set of the ids of recent notifications. Not thread-safe. */
 public final class RecentIds {
-    private final int most;
+    private final int capacity;
     private final Set<String> ids = new LinkedHashSet<>();
 
-    /** @param most the capacity; the oldest ids are evicted first */
-    public RecentIds(int most) {
-        this.most = most;
+    /** @param capacity the capacity; the oldest ids are evicted first */
+    public RecentIds(int capacity) {
+        this.capacity = capacity;
     }
 
     /** Creates a set that already contains the given ids. */
-    public RecentIds(int most, Collection<String> before) {
-        this(most);
-        before.forEach(this::add);
+    public RecentIds(int capacity, Collection<String> initialIds) {
+        this(capacity);
+        initialIds.forEach(this::add);
     }
 
     /** Adds an id. Returns false if it was already present. */
     public boolean add(String id) {
-        boolean fresh = ids.add(id);
-        if (ids.size() > most) {
+        boolean added = ids.add(id);
+        if (ids.size() > capacity) {
             ids.remove(ids.iterator().next());
         }
-        return fresh;
+        return added;
     }
 
     /** Returns all ids, oldest first. */

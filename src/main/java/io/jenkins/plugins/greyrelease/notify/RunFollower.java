@@ -5,34 +5,34 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Reports the progress of one run to an external system, such as a ticket. Writes at most once per {@link #SPACING},
- * and always writes the latest state. Failed writes are retried with exponential backoff until one hour after the run
- * has ended.
+ * Reports the progress of one run to an external system, such as a ticket. Writes at most once per {@link
+ * #MIN_WRITE_INTERVAL}, and always writes the latest state. Failed writes are retried with exponential backoff until
+ * one hour after the run has ended.
  *
  * <p>All work runs serially through {@link RunFollowers#execute}.
  */
 public abstract class RunFollower {
     /** The minimum time between two writes. */
-    public static final Duration SPACING = Duration.ofSeconds(5);
+    public static final Duration MIN_WRITE_INTERVAL = Duration.ofSeconds(5);
 
-    private static final Duration FIRST_WAIT = Duration.ofSeconds(10);
-    private static final Duration LONGEST_WAIT = Duration.ofMinutes(5);
-    private static final Duration PATIENCE = Duration.ofHours(1);
-    private static final Duration LOOKS = Duration.ofMinutes(1);
+    private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(10);
+    private static final Duration MAX_BACKOFF = Duration.ofMinutes(5);
+    private static final Duration RETRY_TIMEOUT = Duration.ofHours(1);
+    private static final Duration POLL_INTERVAL = Duration.ofMinutes(1);
     private static final int DOUBLINGS = 6;
 
-    private final RunFollowers<?> all;
-    private final CompletableFuture<Void> over = new CompletableFuture<>();
-    private boolean planned;
+    private final RunFollowers<?> followers;
+    private final CompletableFuture<Void> finished = new CompletableFuture<>();
+    private boolean scheduled;
     private boolean busy;
     private boolean wrote;
-    private Duration last = Duration.ZERO;
-    private Duration since;
+    private Duration lastWrite = Duration.ZERO;
+    private Duration retriesSince;
     private int failures;
 
-    /** @param all holds this follower and executes its work */
-    protected RunFollower(RunFollowers<?> all) {
-        this.all = all;
+    /** @param followers holds this follower and executes its work */
+    protected RunFollower(RunFollowers<?> followers) {
+        this.followers = followers;
     }
 
     /**
@@ -50,7 +50,7 @@ public abstract class RunFollower {
     protected abstract String target();
 
     /** Handles an event of the run. */
-    protected abstract void hear(Notice notice);
+    protected abstract void onNotice(Notice notice);
 
     /** Called once when the run has ended. */
     protected abstract void noteEnd(boolean success, String how);
@@ -67,7 +67,7 @@ public abstract class RunFollower {
     protected abstract CompletableFuture<Attempt> write();
 
     /** Describes the pending updates; empty if there are none. */
-    protected abstract List<String> untold();
+    protected abstract List<String> unreported();
 
     /** The name of the step that linked the run, used as the prefix of log lines. */
     protected abstract String step();
@@ -76,116 +76,118 @@ public abstract class RunFollower {
     protected abstract void drop();
 
     /** Completes when the run's result has been reported, or when retries have been given up. */
-    final CompletableFuture<Void> over() {
-        return over;
+    final CompletableFuture<Void> finished() {
+        return finished;
     }
 
     final void runEnded(boolean success, String how) {
         if (!hasEnded()) {
-            since = all.scheduler().elapsed();
+            retriesSince = followers.scheduler().elapsed();
             noteEnd(success, how);
         }
     }
 
     /** Resumes reporting after a process restart. */
-    final void goOn() {
+    final void resume() {
         if (hasEnded() || isBehind()) {
-            since = all.scheduler().elapsed();
+            retriesSince = followers.scheduler().elapsed();
             plan(Duration.ZERO);
         }
     }
 
     /** Schedules a write. */
-    protected final void plan() {
-        plan(SPACING);
+    protected final void scheduleWrite() {
+        plan(MIN_WRITE_INTERVAL);
     }
 
     /** Schedules a write no sooner than the given time after the previous write. */
-    private void plan(Duration distance) {
-        if (planned || busy) {
+    private void plan(Duration minInterval) {
+        if (scheduled || busy) {
             return;
         }
-        Duration wait = wrote ? last.plus(distance).minus(all.scheduler().elapsed()) : Duration.ZERO;
-        later(wait.isNegative() ? Duration.ZERO : wait);
+        Duration wait =
+                wrote ? lastWrite.plus(minInterval).minus(followers.scheduler().elapsed()) : Duration.ZERO;
+        scheduleAfter(wait.isNegative() ? Duration.ZERO : wait);
     }
 
-    private void later(Duration wait) {
-        planned = true;
-        all.scheduler()
+    private void scheduleAfter(Duration wait) {
+        scheduled = true;
+        followers
+                .scheduler()
                 .after(
                         wait,
-                        () -> all.execute(() -> {
-                            planned = false;
+                        () -> followers.execute(() -> {
+                            scheduled = false;
                             if (!busy) {
-                                begin();
+                                startWrite();
                             }
                         }));
     }
 
-    private void begin() {
+    private void startWrite() {
         if (!isBehind()) {
-            rest();
+            onIdle();
             return;
         }
         busy = true;
-        write().thenAccept(attempt -> all.execute(() -> done(attempt)));
+        write().thenAccept(attempt -> followers.execute(() -> done(attempt)));
     }
 
     private void done(Attempt attempt) {
         busy = false;
         wrote = true;
-        last = all.scheduler().elapsed();
+        lastWrite = followers.scheduler().elapsed();
         attempt.noted().run();
         if (!attempt.failed().isEmpty()) {
             failed(attempt.failed().get(0));
             return;
         }
         if (failures > 0) {
-            all.log(run(), step() + ": " + target() + " is told again");
+            followers.log(run(), step() + ": " + target() + " is told again");
         }
         failures = 0;
         if (isBehind() || hasEnded()) {
-            plan(isBehind() ? SPACING : Duration.ZERO);
+            plan(isBehind() ? MIN_WRITE_INTERVAL : Duration.ZERO);
         }
     }
 
-    private void failed(String why) {
+    private void failed(String reason) {
         failures++;
-        boolean enough = hasEnded()
-                && since != null
-                && all.scheduler().elapsed().minus(since).compareTo(PATIENCE) > 0;
-        if (failures == 1 || enough) {
-            all.log(
+        boolean givesUp = hasEnded()
+                && retriesSince != null
+                && followers.scheduler().elapsed().minus(retriesSince).compareTo(RETRY_TIMEOUT) > 0;
+        if (failures == 1 || givesUp) {
+            followers.log(
                     run(),
-                    step() + ": " + why
-                            + (enough
-                                    ? "; given up: " + String.join("; ", untold())
+                    step() + ": " + reason
+                            + (givesUp
+                                    ? "; given up: " + String.join("; ", unreported())
                                     : isBehind() ? "; tried again later" : ""));
         }
-        if (enough) {
+        if (givesUp) {
             close();
             return;
         }
-        Duration wait = FIRST_WAIT.multipliedBy(1L << Math.min(failures - 1, DOUBLINGS));
-        later(wait.compareTo(LONGEST_WAIT) > 0 ? LONGEST_WAIT : wait);
+        Duration wait = INITIAL_BACKOFF.multipliedBy(1L << Math.min(failures - 1, DOUBLINGS));
+        scheduleAfter(wait.compareTo(MAX_BACKOFF) > 0 ? MAX_BACKOFF : wait);
     }
 
     /** Called when there is nothing to report. The follower stays open while a release outlives its run. */
-    private void rest() {
+    private void onIdle() {
         if (!hasEnded()) {
             return;
         }
-        over.complete(null);
-        if (all.busy(run())) {
-            later(LOOKS);
+        finished.complete(null);
+        if (followers.busy(run())) {
+            scheduleAfter(POLL_INTERVAL);
         } else {
             close();
         }
     }
 
     private void close() {
-        all.forget(this);
+        followers.forget(this);
         drop();
-        over.complete(null);
+        finished.complete(null);
     }
 }

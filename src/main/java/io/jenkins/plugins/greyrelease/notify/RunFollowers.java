@@ -23,11 +23,13 @@ public abstract class RunFollowers<F extends RunFollower> implements NoticeListe
     private final BiConsumer<String, String> log;
     private final Predicate<String> busy;
     private final SerialExecutor serial;
-    private final Map<String, F> tied = new TreeMap<>();
-    /** The followers in {@link #tied} that were restored from the previous process and have not been resumed yet. */
-    private final List<F> left = new ArrayList<>();
+    private final Map<String, F> followers = new TreeMap<>();
+    /**
+     * The followers in {@link #followers} that were restored from the previous process and have not been resumed yet.
+     */
+    private final List<F> restored = new ArrayList<>();
 
-    private boolean read;
+    private boolean loaded;
 
     /**
      * @param log receives a run id and a user-facing line about that run
@@ -47,22 +49,22 @@ public abstract class RunFollowers<F extends RunFollower> implements NoticeListe
 
     /** Registers a new follower. */
     protected final void add(F follower) {
-        tied.put(key(follower), follower);
+        followers.put(key(follower), follower);
     }
 
     /** Returns the follower that reports this run to this target. */
     protected final Optional<F> of(String run, String target) {
-        return Optional.ofNullable(tied().get(key(run, target)));
+        return Optional.ofNullable(followers().get(key(run, target)));
     }
 
     /** Returns all followers, including those that the previous process stored. */
-    private Map<String, F> tied() {
-        if (!read) {
-            read = true;
-            left.addAll(stored());
-            left.forEach(this::add);
+    private Map<String, F> followers() {
+        if (!loaded) {
+            loaded = true;
+            restored.addAll(stored());
+            restored.forEach(this::add);
         }
-        return tied;
+        return followers;
     }
 
     private static String key(RunFollower follower) {
@@ -74,14 +76,16 @@ public abstract class RunFollowers<F extends RunFollower> implements NoticeListe
     }
 
     @Override
-    public final void hear(Notice notice) {
+    public final void onNotice(Notice notice) {
         if (notice.kind() != Notice.Kind.TEST) {
-            serial.execute(() -> of(notice.run().id()).forEach(each -> each.hear(notice)));
+            serial.execute(() -> of(notice.run().id()).forEach(each -> each.onNotice(notice)));
         }
     }
 
     private List<F> of(String run) {
-        return tied().values().stream().filter(each -> each.run().equals(run)).toList();
+        return followers().values().stream()
+                .filter(each -> each.run().equals(run))
+                .toList();
     }
 
     /**
@@ -93,9 +97,10 @@ public abstract class RunFollowers<F extends RunFollower> implements NoticeListe
     public final CompletableFuture<Void> ended(String run, boolean success, String how) {
         CompletableFuture<Void> all = new CompletableFuture<>();
         serial.execute(() -> {
-            List<F> its = of(run);
-            its.forEach(each -> each.runEnded(success, how));
-            CompletableFuture.allOf(its.stream().map(RunFollower::over).toArray(CompletableFuture<?>[]::new))
+            List<F> runFollowers = of(run);
+            runFollowers.forEach(each -> each.runEnded(success, how));
+            CompletableFuture.allOf(
+                            runFollowers.stream().map(RunFollower::finished).toArray(CompletableFuture<?>[]::new))
                     .thenAccept(done -> all.complete(null));
         });
         return all;
@@ -103,10 +108,10 @@ public abstract class RunFollowers<F extends RunFollower> implements NoticeListe
 
     /** Handles the renaming of a job. {@code from} and {@code to} are the old and new prefixes of its run ids. */
     public final void renamed(String from, String to) {
-        serial.execute(() -> List.copyOf(tied().values()).stream()
+        serial.execute(() -> List.copyOf(followers().values()).stream()
                 .filter(each -> each.run().startsWith(from))
                 .forEach(each -> {
-                    tied.remove(key(each));
+                    followers.remove(key(each));
                     each.rename(to + each.run().substring(from.length()));
                     add(each);
                 }));
@@ -119,25 +124,27 @@ public abstract class RunFollowers<F extends RunFollower> implements NoticeListe
      */
     public final void resume(Function<String, Optional<Boolean>> success) {
         serial.execute(() -> {
-            List<F> open = tied().values().stream().filter(left::contains).toList();
-            left.clear();
+            List<F> open =
+                    followers().values().stream().filter(restored::contains).toList();
+            restored.clear();
             open.forEach(each -> {
                 success.apply(each.run()).ifPresent(ok -> each.runEnded(ok, ok ? "success" : "no success"));
-                each.goOn();
+                each.resume();
             });
         });
     }
 
     /** Describes the updates that have not been reported yet; empty if there are none. */
-    public final CompletableFuture<List<String>> untold() {
-        CompletableFuture<List<String>> answer = new CompletableFuture<>();
-        serial.execute(() -> answer.complete(
-                tied().values().stream().flatMap(each -> each.untold().stream()).toList()));
-        return answer;
+    public final CompletableFuture<List<String>> unreported() {
+        CompletableFuture<List<String>> result = new CompletableFuture<>();
+        serial.execute(() -> result.complete(followers().values().stream()
+                .flatMap(each -> each.unreported().stream())
+                .toList()));
+        return result;
     }
 
     final void forget(RunFollower follower) {
-        tied.remove(key(follower));
+        followers.remove(key(follower));
     }
 
     /** Runs a task on the serial executor. */

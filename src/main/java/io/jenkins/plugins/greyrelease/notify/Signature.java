@@ -28,7 +28,7 @@ public final class Signature {
      */
     public static String of(String secret, Instant at, byte[] body) {
         long second = at.getEpochSecond();
-        byte[] before = (second + ".").getBytes(StandardCharsets.US_ASCII);
-        return "t=" + second + ",v1=" + HexFormat.of().formatHex(Hashes.hmac(secret, before, body));
+        byte[] prefix = (second + ".").getBytes(StandardCharsets.US_ASCII);
+        return "t=" + second + ",v1=" + HexFormat.of().formatHex(Hashes.hmac(secret, prefix, body));
     }
 }

@@ -26,8 +26,8 @@ public final class Assets {
      *
      * @throws UncheckedIOException if the resource cannot be read, which means that the installation is incomplete
      */
-    public static String text(Class<?> beside, String name) {
-        try (InputStream in = beside.getResourceAsStream(name)) {
+    public static String text(Class<?> owner, String name) {
+        try (InputStream in = owner.getResourceAsStream(name)) {
             if (in == null) {
                 throw new IOException("it is not there");
             }

@@ -25,18 +25,18 @@ import java.util.stream.Collectors;
  */
 public final class Chart {
     /** The minimum distance between y-axis labels, as a fraction of the axis height. */
-    private static final double CLOSE = 0.15;
+    private static final double MIN_LABEL_DISTANCE = 0.15;
     /** Time labels within this percentage of the left edge are left-aligned instead of centred. */
     private static final double EDGE = 3;
 
     /** Each area overlaps the next by this percentage, so that no gap shows between them. */
-    private static final double SEAM = 0.05;
+    private static final double OVERLAP = 0.05;
 
     private final TimeAxis axis;
     private final Duration end;
     private final List<PodSample> samples;
     private final List<Mark> marks;
-    private final int top;
+    private final int maxPods;
 
     /**
      * @param end the end of the chart, relative to the start of the axis
@@ -48,7 +48,7 @@ public final class Chart {
         this.end = end;
         this.samples = samples;
         this.marks = marks;
-        this.top = Math.max(
+        this.maxPods = Math.max(
                 1,
                 samples.stream()
                         .mapToInt(sample -> Math.max(sample.pods(), sample.desired()))
@@ -115,7 +115,7 @@ public final class Chart {
             double from = axis.percent(sample.at());
             double to = axis.percent(i + 1 < samples.size() ? samples.get(i + 1).at() : end);
             boolean last = i + 1 == samples.size();
-            areas(shapes, sample, from, to - from + (last || to == from ? 0 : SEAM));
+            areas(shapes, sample, from, to - from + (last || to == from ? 0 : OVERLAP));
         }
         desiredLine(shapes);
         marks.forEach(mark -> shapes.add(Svg.line(
@@ -163,7 +163,7 @@ public final class Chart {
 
     /** Leaves a margin above the highest value, so that the line of desired pods stays visible. */
     private double y(int pods) {
-        return 100 - 94.0 * pods / top;
+        return 100 - 94.0 * pods / maxPods;
     }
 
     private ContainerTag<?> yLabels() {
@@ -178,11 +178,11 @@ public final class Chart {
      * and the maximum if it is too close to the desired count.
      */
     private List<Integer> yTicks() {
-        int wanted = samples.get(samples.size() - 1).desired();
-        if (wanted < CLOSE * top) {
-            return List.of(0, top);
+        int desired = samples.get(samples.size() - 1).desired();
+        if (desired < MIN_LABEL_DISTANCE * maxPods) {
+            return List.of(0, maxPods);
         }
-        return top - wanted < CLOSE * top ? List.of(0, wanted) : List.of(0, wanted, top);
+        return maxPods - desired < MIN_LABEL_DISTANCE * maxPods ? List.of(0, desired) : List.of(0, desired, maxPods);
     }
 
     private ContainerTag<?> xLabels() {

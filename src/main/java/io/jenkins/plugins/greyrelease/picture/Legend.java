@@ -34,11 +34,11 @@ public final class Legend {
                                 .attr("hidden", ""));
     }
 
-    private static ContainerTag<?> area(String cls, String words) {
-        return key(Svg.rect(0, 0, 100, 100, "area " + cls), words);
+    private static ContainerTag<?> area(String cls, String label) {
+        return key(Svg.rect(0, 0, 100, 100, "area " + cls), label);
     }
 
-    private static ContainerTag<?> key(ContainerTag<?> shape, String words) {
+    private static ContainerTag<?> key(ContainerTag<?> shape, String label) {
         return span().withClass("legend-item")
                 .with(
                         tag("svg")
@@ -47,7 +47,7 @@ public final class Legend {
                                 .attr("aria-hidden", "true")
                                 .with(shape),
                         text(" "),
-                        span(words),
+                        span(label),
                         text(" "));
     }
 }

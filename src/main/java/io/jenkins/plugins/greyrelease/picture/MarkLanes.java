@@ -13,11 +13,11 @@ import java.util.stream.Collectors;
 /** The three lanes of badges above a chart: batches, then approvals and checks, then problems. */
 public final class MarkLanes {
     /** Badges closer than this percentage of the width are merged. */
-    private static final double TOO_CLOSE = 3;
+    private static final double MERGE_DISTANCE = 3;
     /** The width in pixels of a badge with one character, and of each additional character. */
     private static final int WIDTH = 19;
 
-    private static final int LETTER = 8;
+    private static final int CHARACTER_WIDTH = 8;
 
     private final TimeAxis axis;
     private final List<Mark> marks;
@@ -82,13 +82,13 @@ public final class MarkLanes {
 
     private List<DomContent> signs(int lane) {
         List<List<Mark>> groups = new ArrayList<>();
-        double last = -TOO_CLOSE;
+        double last = -MERGE_DISTANCE;
         for (Mark mark : marks) {
             if (lane(mark.kind()) != lane) {
                 continue;
             }
             double at = axis.percent(mark.at());
-            if (at - last < TOO_CLOSE) {
+            if (at - last < MERGE_DISTANCE) {
                 groups.get(groups.size() - 1).add(mark);
             } else {
                 groups.add(new ArrayList<>(List.of(mark)));
@@ -110,18 +110,18 @@ public final class MarkLanes {
                         .filter(mark -> mark.kind() != Mark.Kind.RELEASE)
                         .findFirst())
                 .orElse(group.get(0));
-        String words = group.stream()
+        String tooltip = group.stream()
                 .map(mark -> Durations.clock(mark.at()) + " " + mark.describe())
                 .collect(Collectors.joining("\n"));
         String text = sign(shown) + (group.size() > 1 ? "+" : "");
-        int width = WIDTH + LETTER * (text.codePointCount(0, text.length()) - 1);
+        int width = WIDTH + CHARACTER_WIDTH * (text.codePointCount(0, text.length()) - 1);
         String tone = tone(shown.kind());
         return tag("svg")
                 .attr("x", Svg.percent(axis.percent(group.get(0).at())))
                 .attr("overflow", "visible")
                 .attr("class", "sign " + tone)
                 .with(
-                        tag("title").withText(words),
+                        tag("title").withText(tooltip),
                         tag("rect")
                                 .attr("x", Double.toString(-width / 2.0))
                                 .attr("y", "1.5")

@@ -9,29 +9,30 @@ import java.util.Map;
  * visible on both white and black.
  */
 final class PlainLook {
-    private static final String WORDS = "currentColor";
-    private static final String BAD = "#d5443c";
-    private static final Map<String, String> LABEL = Map.of("fill", WORDS, "font-size", "12", "text-anchor", "middle");
+    private static final String TEXT_COLOUR = "currentColor";
+    private static final String ERROR_COLOUR = "#d5443c";
+    private static final Map<String, String> LABEL =
+            Map.of("fill", TEXT_COLOUR, "font-size", "12", "text-anchor", "middle");
 
-    private static final Map<String, Map<String, String>> OF_CLASS = Map.of(
+    private static final Map<String, Map<String, String>> ATTRIBUTES_BY_CLASS = Map.of(
             "area new", Map.of("fill", "#3b82d0"),
             "area new-starting", Map.of("fill", "#a9c9ec"),
             "area old", Map.of("fill", "#8b959f"),
             "area old-starting", Map.of("fill", "#c6ccd2"),
-            "desired", Map.of("stroke", WORDS, "stroke-width", "2", "stroke-dasharray", "5 3"),
-            "gap", Map.of("fill", WORDS, "fill-opacity", ".1"),
+            "desired", Map.of("stroke", TEXT_COLOUR, "stroke-width", "2", "stroke-dasharray", "5 3"),
+            "gap", Map.of("fill", TEXT_COLOUR, "fill-opacity", ".1"),
             "tick", LABEL,
-            "tick first", Map.of("fill", WORDS, "font-size", "12"),
+            "tick first", Map.of("fill", TEXT_COLOUR, "font-size", "12"),
             "gap-label", LABEL);
 
     private PlainLook() {}
 
     /** Sets the CSS class of a shape and the fallback attributes for that class. */
     static ContainerTag<?> shape(ContainerTag<?> shape, String cls) {
-        Map<String, String> look = cls.startsWith("mark ")
+        Map<String, String> attributes = cls.startsWith("mark ")
                 ? Map.of("stroke", tone(cls), "stroke-opacity", ".5")
-                : OF_CLASS.getOrDefault(cls, Map.of());
-        look.entrySet().stream()
+                : ATTRIBUTES_BY_CLASS.getOrDefault(cls, Map.of());
+        attributes.entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
                 .forEach(each -> shape.attr(each.getKey(), each.getValue()));
         return shape.attr("class", cls);
@@ -51,6 +52,6 @@ final class PlainLook {
 
     /** The colour of a badge and its line. */
     static String tone(String cls) {
-        return cls.endsWith("tone-bad") ? BAD : WORDS;
+        return cls.endsWith("tone-bad") ? ERROR_COLOUR : TEXT_COLOUR;
     }
 }

@@ -22,8 +22,8 @@ import java.util.stream.Stream;
  */
 public record ReleaseTimeline(
         Instant start, Map<String, List<PodSample>> samples, List<Mark> marks, ReleaseStatus picture) {
-    private static final int MOST_SAMPLES = 240;
-    private static final int MOST_MARKS = 300;
+    private static final int MAX_SAMPLES = 240;
+    private static final int MAX_MARKS = 300;
     /** When marks are dropped, this many of the earliest are kept, because they show how the release started. */
     private static final int FIRST_MARKS = 60;
 
@@ -66,12 +66,12 @@ public record ReleaseTimeline(
 
     /** Adds a mark. */
     public ReleaseTimeline with(Mark mark) {
-        List<Mark> more = new ArrayList<>(marks);
-        more.add(mark);
-        if (more.size() > MOST_MARKS) {
-            more.subList(FIRST_MARKS, FIRST_MARKS + MOST_MARKS / 3).clear();
+        List<Mark> updated = new ArrayList<>(marks);
+        updated.add(mark);
+        if (updated.size() > MAX_MARKS) {
+            updated.subList(FIRST_MARKS, FIRST_MARKS + MAX_MARKS / 3).clear();
         }
-        return new ReleaseTimeline(start, samples, more, picture);
+        return new ReleaseTimeline(start, samples, updated, picture);
     }
 
     /**
@@ -104,7 +104,7 @@ public record ReleaseTimeline(
         if (now.equals(picture) && !samples.isEmpty()) {
             return this;
         }
-        Map<String, List<PodSample>> more = new LinkedHashMap<>(samples);
+        Map<String, List<PodSample>> updated = new LinkedHashMap<>(samples);
         for (ReleaseStatus.ClusterPicture cluster : now.clusters()) {
             PodSample sample = new PodSample(
                     at,
@@ -118,10 +118,10 @@ public record ReleaseTimeline(
                     cluster.routed());
             List<PodSample> before = samplesOf(cluster.cluster());
             if (before.isEmpty() || !sample.sameNumbersAs(before.get(before.size() - 1))) {
-                more.put(cluster.cluster(), added(before, sample));
+                updated.put(cluster.cluster(), added(before, sample));
             }
         }
-        return new ReleaseTimeline(start, more, marks, now);
+        return new ReleaseTimeline(start, updated, marks, now);
     }
 
     /** Appends a sample, replacing the last sample if that has the same time. */
@@ -129,7 +129,7 @@ public record ReleaseTimeline(
         List<PodSample> all = new ArrayList<>(before);
         if (!all.isEmpty() && all.get(all.size() - 1).at().equals(sample.at())) {
             all.remove(all.size() - 1);
-        } else if (all.size() >= MOST_SAMPLES) {
+        } else if (all.size() >= MAX_SAMPLES) {
             thin(all);
         }
         all.add(sample);
@@ -141,7 +141,7 @@ public record ReleaseTimeline(
      * gaps.
      */
     private static void thin(List<PodSample> all) {
-        for (int i = 1; i <= MOST_SAMPLES / 3; i++) {
+        for (int i = 1; i <= MAX_SAMPLES / 3; i++) {
             all.remove(i);
         }
     }

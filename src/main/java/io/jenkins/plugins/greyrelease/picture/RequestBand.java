@@ -42,10 +42,10 @@ final class RequestBand {
             PodSample sample = samples.get(i);
             double from = axis.percent(sample.at());
             double to = axis.percent(i + 1 < samples.size() ? samples.get(i + 1).at() : end);
-            double fresh = 100 * sample.newShare();
+            double newPercent = 100 * sample.newShare();
             if (to > from && sample.ready() > 0) {
-                shapes.add(Svg.rect(from, 0, to - from, 100 - fresh, "area old"));
-                shapes.add(Svg.rect(from, 100 - fresh, to - from, fresh, "area new"));
+                shapes.add(Svg.rect(from, 0, to - from, 100 - newPercent, "area old"));
+                shapes.add(Svg.rect(from, 100 - newPercent, to - from, newPercent, "area new"));
             }
         }
         return div().withClass("frame requests")

@@ -42,9 +42,9 @@ public final class Svg {
     }
 
     /** A label with its position in percent of the SVG. The CSS class sets the text anchor. */
-    static ContainerTag<?> text(double x, double y, String words, String cls) {
+    static ContainerTag<?> text(double x, double y, String label, String cls) {
         return PlainLook.shape(tag("text").attr("x", percent(x)).attr("y", percent(y)), cls)
-                .withText(words);
+                .withText(label);
     }
 
     /** Fill patterns that distinguish the areas without colour. Include them once per page. */

@@ -44,21 +44,21 @@ public final class TimeAxis {
     /**
      * Creates the axis for a period with occasional events.
      *
-     * @param whole the length of the period, which starts at zero
-     * @param happenings the times of the events, in any order; times outside the period are ignored
+     * @param total the length of the period, which starts at zero
+     * @param eventTimes the times of the events, in any order; times outside the period are ignored
      */
-    public static TimeAxis of(Duration whole, Collection<Duration> happenings) {
+    public static TimeAxis of(Duration total, Collection<Duration> eventTimes) {
         TreeSet<Long> moments = new TreeSet<>();
-        long length = Math.max(1, whole.toMillis());
+        long length = Math.max(1, total.toMillis());
         moments.add(0L);
         moments.add(length);
-        happenings.stream()
+        eventTimes.stream()
                 .map(Duration::toMillis)
                 .filter(moment -> moment > 0 && moment < length)
                 .forEach(moments::add);
-        TimeAxis squeezed = new TimeAxis(moments, length, cap(moments, length));
-        boolean pays = squeezed.shownMillis < 0.6 * length;
-        return pays ? squeezed : new TimeAxis(moments, length, Long.MAX_VALUE);
+        TimeAxis compressed = new TimeAxis(moments, length, cap(moments, length));
+        boolean isWorthCompressing = compressed.shownMillis < 0.6 * length;
+        return isWorthCompressing ? compressed : new TimeAxis(moments, length, Long.MAX_VALUE);
     }
 
     /**
@@ -67,7 +67,7 @@ public final class TimeAxis {
      * s.
      */
     private static long cap(TreeSet<Long> moments, long length) {
-        long usual = Math.max(60_000, length / 12);
+        long threshold = Math.max(60_000, length / 12);
         long others = 0;
         long longestOther = 0;
         int tooLong = 0;
@@ -75,14 +75,14 @@ public final class TimeAxis {
         for (long moment : moments) {
             long stretch = before == null ? 0 : moment - before;
             before = moment;
-            if (stretch > usual) {
+            if (stretch > threshold) {
                 tooLong++;
             } else {
                 others += stretch;
                 longestOther = Math.max(longestOther, stretch);
             }
         }
-        return tooLong == 0 ? usual : Math.min(usual, Math.max(Math.max(1000, longestOther), others / tooLong));
+        return tooLong == 0 ? threshold : Math.min(threshold, Math.max(Math.max(1000, longestOther), others / tooLong));
     }
 
     /** Returns the position from 0 to 100 percent of the width. Times outside the axis are clamped. */
@@ -101,7 +101,7 @@ public final class TimeAxis {
                 .map(segment -> new Break(
                         segment.shownFrom * 100 / shownMillis,
                         segment.width * 100 / shownMillis,
-                        Durations.words(Duration.ofMillis(segment.to - segment.from))))
+                        Durations.describe(Duration.ofMillis(segment.to - segment.from))))
                 .toList();
     }
 

@@ -17,16 +17,16 @@ import java.util.function.UnaryOperator;
  */
 public final class TimelineRecorder {
     /** Changes arrive in bursts, and one sample per burst is enough. */
-    private static final Duration BUNCH = Duration.ofMillis(500);
+    private static final Duration DEBOUNCE_DELAY = Duration.ofMillis(500);
     /** The maximum delay before a change is saved. A crash loses at most this much of a chart. */
-    private static final Duration UNSAVED = Duration.ofSeconds(5);
+    private static final Duration SAVE_DELAY = Duration.ofSeconds(5);
 
     private final Scheduler scheduler;
     private final Archive archive;
     private ReleaseTimeline recording;
     private volatile Release release;
-    private boolean looking;
-    private boolean saving;
+    private boolean sampleScheduled;
+    private boolean saveScheduled;
 
     /** Stores a timeline. Calls may block on the disk. */
     public interface Archive {
@@ -77,78 +77,78 @@ public final class TimelineRecorder {
             @Override
             public void event(ReleaseEvent event) {
                 super.event(event);
-                heard(event);
+                onEvent(event);
             }
 
             @Override
             public void changed() {
                 super.changed();
-                look();
+                scheduleSample();
             }
         };
     }
 
     /** Records this release from now until its end. */
-    public void follow(Release begun) {
-        release = begun;
-        begun.result().thenRun(() -> {
-            picture();
+    public void follow(Release started) {
+        release = started;
+        started.result().thenRun(() -> {
+            recordStatus();
             save();
         });
-        look();
+        scheduleSample();
     }
 
-    private void heard(ReleaseEvent event) {
+    private void onEvent(ReleaseEvent event) {
         change(now -> Mark.of(event, now.at(event.at())).map(now::with).orElse(now));
-        look();
+        scheduleSample();
     }
 
-    private void look() {
+    private void scheduleSample() {
         synchronized (this) {
-            if (looking) {
+            if (sampleScheduled) {
                 return;
             }
-            looking = true;
+            sampleScheduled = true;
         }
-        scheduler.after(BUNCH, () -> {
+        scheduler.after(DEBOUNCE_DELAY, () -> {
             synchronized (this) {
-                looking = false;
+                sampleScheduled = false;
             }
-            picture();
+            recordStatus();
         });
     }
 
-    private void picture() {
+    private void recordStatus() {
         Release watched = release;
         if (watched == null) {
             return;
         }
-        ReleaseStatus picture = watched.picture();
+        ReleaseStatus status = watched.picture();
         // Pods are counted only after preflight has passed.
-        boolean counted = !picture.release().isEmpty();
-        change(now -> counted ? now.with(picture, now.at(scheduler.now())) : now.with(picture));
+        boolean counted = !status.release().isEmpty();
+        change(now -> counted ? now.with(status, now.at(scheduler.now())) : now.with(status));
     }
 
-    private void change(UnaryOperator<ReleaseTimeline> how) {
+    private void change(UnaryOperator<ReleaseTimeline> update) {
         synchronized (this) {
             load();
-            ReleaseTimeline changed = how.apply(recording);
+            ReleaseTimeline changed = update.apply(recording);
             if (changed == recording) {
                 return;
             }
             recording = changed;
-            if (saving) {
+            if (saveScheduled) {
                 return;
             }
-            saving = true;
+            saveScheduled = true;
         }
-        scheduler.after(UNSAVED, this::save);
+        scheduler.after(SAVE_DELAY, this::save);
     }
 
     private void save() {
         ReleaseTimeline now;
         synchronized (this) {
-            saving = false;
+            saveScheduled = false;
             now = recording;
         }
         if (now != null) {

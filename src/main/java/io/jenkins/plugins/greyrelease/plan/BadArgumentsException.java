@@ -10,19 +10,19 @@ public final class BadArgumentsException extends RuntimeException {
     private final transient List<Problem> misplaced;
 
     /**
-     * @param what the step or command that received the arguments
+     * @param subject the step or command that received the arguments
      * @param problems at least one
      */
-    public BadArgumentsException(String what, List<String> problems) {
-        this(what, problems.stream().map(Problem::of).toList(), List.of());
+    public BadArgumentsException(String subject, List<String> problems) {
+        this(subject, problems.stream().map(Problem::of).toList(), List.of());
     }
 
     /** @param misplaced those of the problems that {@link Problems#misplaced} noted */
-    BadArgumentsException(String what, List<Problem> problems, List<Problem> misplaced) {
+    BadArgumentsException(String subject, List<Problem> problems, List<Problem> misplaced) {
         super(
                 problems.size() == 1
-                        ? what + ": " + problems.get(0).text()
-                        : what + ": " + problems.size() + " problems\n  - "
+                        ? subject + ": " + problems.get(0).text()
+                        : subject + ": " + problems.size() + " problems\n  - "
                                 + String.join("\n  - ", Problem.texts(problems)));
         this.problems = List.copyOf(problems);
         this.misplaced = List.copyOf(misplaced);

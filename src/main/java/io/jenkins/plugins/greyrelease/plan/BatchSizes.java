@@ -16,15 +16,15 @@ final class BatchSizes {
      * {@code 1, 4, 5} of 10 and batch 1 completed, scaling to 20 gives 1, 4, 15, and scaling to 3 gives 1, 2, 0.
      *
      * @param done the sizes of the completed batches
-     * @param left the pods that the completed batches have not covered, 0 or more
+     * @param remaining the pods that the completed batches have not covered, 0 or more
      * @param total the number of pods, 0 or more
      */
-    static List<Integer> of(List<BatchSize> batches, List<Integer> done, int left, int total) {
+    static List<Integer> of(List<BatchSize> batches, List<Integer> done, int remaining, int total) {
         List<Integer> sizes = new ArrayList<>(done);
-        int rest = left;
+        int rest = remaining;
         for (int i = done.size(); i < batches.size(); i++) {
             boolean last = i == batches.size() - 1;
-            int size = last ? rest : Math.min(rest, wanted(batches.get(i), total, rest));
+            int size = last ? rest : Math.min(rest, podCount(batches.get(i), total, rest));
             sizes.add(size);
             rest -= size;
         }
@@ -36,7 +36,8 @@ final class BatchSizes {
 
     /** The number of pods that the batches do not cover; 0 if one batch is {@code rest}. */
     static int missing(List<BatchSize> batches, int total) {
-        long covered = batches.stream().mapToLong(b -> wanted(b, total, total)).sum();
+        long covered =
+                batches.stream().mapToLong(b -> podCount(b, total, total)).sum();
         return (int) Math.max(0, total - covered);
     }
 
@@ -45,7 +46,7 @@ final class BatchSizes {
      *
      * <p>Example: five times 20 % of 3 exceeds it by 0; {@code 1, 100%} of 3 exceeds it by 1.
      */
-    static int beyond(List<BatchSize> batches, int total) {
+    static int excess(List<BatchSize> batches, int total) {
         long hundredths = 0;
         for (BatchSize batch : batches) {
             if (batch instanceof BatchSize.Pods pods) {
@@ -57,13 +58,13 @@ final class BatchSizes {
         return (int) Math.min(Integer.MAX_VALUE, Math.max(0, (hundredths - 100L * total + 99) / 100));
     }
 
-    private static int wanted(BatchSize batch, int total, int left) {
+    private static int podCount(BatchSize batch, int total, int remaining) {
         if (batch instanceof BatchSize.Pods pods) {
             return pods.count();
         }
         if (batch instanceof BatchSize.Percent percent) {
             return (int) (((long) total * percent.percent() + 99) / 100);
         }
-        return left;
+        return remaining;
     }
 }

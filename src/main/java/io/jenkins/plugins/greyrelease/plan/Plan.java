@@ -42,11 +42,12 @@ public record Plan(PlanRequest request, Map<String, Integer> desired, List<Wave>
      * {@link #of}, the batches need not cover the total: the last batch takes the rest.
      *
      * @param desired pods per cluster, for every cluster of the request
-     * @param begun see {@link #resized}
+     * @param currentWaves see {@link #resized}
      */
-    public static Plan underWay(PlanRequest request, Map<String, Integer> desired, Map<String, Integer> begun) {
+    public static Plan inProgress(
+            PlanRequest request, Map<String, Integer> desired, Map<String, Integer> currentWaves) {
         Map<String, Integer> ordered = ordered(request, desired);
-        return new Plan(request, ordered, WavePlanner.waves(request, ordered, List.of(), begun));
+        return new Plan(request, ordered, WavePlanner.waves(request, ordered, List.of(), currentWaves));
     }
 
     /**
@@ -55,16 +56,16 @@ public record Plan(PlanRequest request, Map<String, Integer> desired, List<Wave>
      *
      * @param newDesired pods per cluster, 0 or more, for every cluster of the request
      * @param done the completed waves of this plan; with {@code sequence}, the first waves of each cluster
-     * @param begun the number of the wave in progress, by cluster. The cluster stays in that wave and the wave's check
-     *     runs, even if the completed waves already cover the new count. Example: waves of 1 and 2 pods are complete,
-     *     the third is in progress, and the app is scaled down to 3
+     * @param currentWaves the number of the wave in progress, by cluster. The cluster stays in that wave and the wave's
+     *     check runs, even if the completed waves already cover the new count. Example: waves of 1 and 2 pods are
+     *     complete, the third is in progress, and the app is scaled down to 3
      * @throws BadArgumentsException if a cluster's count is missing
      */
-    public Plan resized(Map<String, Integer> newDesired, List<Wave> done, Map<String, Integer> begun) {
+    public Plan resized(Map<String, Integer> newDesired, List<Wave> done, Map<String, Integer> currentWaves) {
         Map<String, Integer> ordered = ordered(request, newDesired);
         return ordered.equals(desired)
                 ? this
-                : new Plan(request, ordered, WavePlanner.waves(request, ordered, done, begun));
+                : new Plan(request, ordered, WavePlanner.waves(request, ordered, done, currentWaves));
     }
 
     /** The hash that votes and labels refer to; see {@link PlanRequest#hash}. */
@@ -135,18 +136,18 @@ public record Plan(PlanRequest request, Map<String, Integer> desired, List<Wave>
 
     private static void checkTotal(PlanRequest request, int total, String where, Problems problems) {
         int missing = BatchSizes.missing(request.batches(), total);
-        int beyond = BatchSizes.beyond(request.batches(), total);
+        int excess = BatchSizes.excess(request.batches(), total);
         if (missing > 0) {
             problems.bad(
                     "batches",
                     request.batches(),
                     "cover " + (total - missing) + " of the " + total + " pods of " + where + ", " + missing
                             + " are missing; make a batch bigger or end with 'rest'");
-        } else if (beyond > 0 && request.strict() && total > 0) {
+        } else if (excess > 0 && request.strict() && total > 0) {
             problems.bad(
                     "batches",
                     request.batches(),
-                    "cover " + (total + beyond) + " pods, " + where + " has " + total + ", " + beyond
+                    "cover " + (total + excess) + " pods, " + where + " has " + total + ", " + excess
                             + " too many; strict allows exactly the total");
         }
     }

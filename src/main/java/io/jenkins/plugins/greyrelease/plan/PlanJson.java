@@ -56,19 +56,20 @@ public final class PlanJson {
         try {
             document = MAPPER.readValue(text, Document.class);
         } catch (MismatchedInputException e) {
-            throw refused(file + ": is no plan that grey wrote: " + said(e));
+            throw invalidPlan(file + ": is no plan that grey wrote: " + describe(e));
         } catch (JsonProcessingException e) {
             String at = e.getLocation() == null
                     ? ""
                     : ":" + e.getLocation().getLineNr() + ":" + e.getLocation().getColumnNr();
-            throw refused(file + at + ": is no plan: " + e.getOriginalMessage().replaceFirst(" \\(start marker.*", ""));
+            throw invalidPlan(
+                    file + at + ": is no plan: " + e.getOriginalMessage().replaceFirst(" \\(start marker.*", ""));
         }
         if (document == null || !document.kind().equals(KIND)) {
-            throw refused(file + ": is no plan: its kind is not " + KIND);
+            throw invalidPlan(file + ": is no plan: its kind is not " + KIND);
         }
         Plan plan = document.plan(file);
         if (!plan.hash().equals(document.hash()) || !Document.of(plan).equals(document)) {
-            throw refused(
+            throw invalidPlan(
                     file + ": was changed after it was written: its hash or its waves do not follow from the rest;"
                             + " make the plan again");
         }
@@ -85,7 +86,7 @@ public final class PlanJson {
     }
 
     /** Describes the invalid field by its JSON path, because Jackson's own message would name Java classes. */
-    private static String said(MismatchedInputException e) {
+    private static String describe(MismatchedInputException e) {
         String where = e.getPath().stream()
                 .map(part -> part.getFieldName() == null ? "[" + part.getIndex() + "]" : "." + part.getFieldName())
                 .collect(Collectors.joining());
@@ -94,7 +95,7 @@ public final class PlanJson {
                 : where.substring(1) + " is unknown, missing or of the wrong type";
     }
 
-    private static BadArgumentsException refused(String problem) {
+    private static BadArgumentsException invalidPlan(String problem) {
         return new BadArgumentsException("plan", List.of(problem));
     }
 
@@ -148,7 +149,7 @@ public final class PlanJson {
                                 policy),
                         desired);
             } catch (IllegalArgumentException e) {
-                throw refused(file + ": is no plan: " + e.getMessage());
+                throw invalidPlan(file + ": is no plan: " + e.getMessage());
             }
         }
     }

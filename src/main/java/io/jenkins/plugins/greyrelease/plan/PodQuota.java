@@ -19,7 +19,7 @@ import java.util.PriorityQueue;
  */
 final class PodQuota {
     private final long total;
-    private long handedOut;
+    private long assigned;
     /** The clusters that currently have their share, ordered by when they will fall below it. */
     private final PriorityQueue<Place> served = new PriorityQueue<>(Comparator.comparingLong(this::belowShareFrom));
     /** The clusters that are below their share, ordered by when their next pod is due. */
@@ -30,11 +30,11 @@ final class PodQuota {
     /**
      * @param desired the desired pods of each cluster, in order
      * @param placed the pods already assigned to each cluster
-     * @param handedOut the total of assigned pods, excluding pods beyond a cluster's desired count
+     * @param assigned the total of assigned pods, excluding pods beyond a cluster's desired count
      */
-    PodQuota(Map<String, Integer> desired, Map<String, Integer> placed, int handedOut) {
+    PodQuota(Map<String, Integer> desired, Map<String, Integer> placed, int assigned) {
         this.total = desired.values().stream().mapToInt(Integer::intValue).sum();
-        this.handedOut = handedOut;
+        this.assigned = assigned;
         int order = 0;
         for (Map.Entry<String, Integer> each : desired.entrySet()) {
             if (each.getValue() > 0) {
@@ -49,8 +49,8 @@ final class PodQuota {
      * @throws java.util.NoSuchElementException if all clusters have their desired count
      */
     String next() {
-        handedOut++;
-        while (!served.isEmpty() && belowShareFrom(served.peek()) <= handedOut) {
+        assigned++;
+        while (!served.isEmpty() && belowShareFrom(served.peek()) <= assigned) {
             below.add(served.remove());
         }
         Place next = below.remove();

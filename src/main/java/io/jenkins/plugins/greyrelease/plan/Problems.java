@@ -47,19 +47,19 @@ public final class Problems {
     }
 
     /** Whether no problem was recorded. */
-    public boolean none() {
+    public boolean isEmpty() {
         return found.isEmpty();
     }
 
     /**
      * Throws if any problem was recorded.
      *
-     * @param what the step or command that received the arguments, such as {@code canaryBatch}
+     * @param subject the step or command that received the arguments, such as {@code canaryBatch}
      * @throws BadArgumentsException with all problems
      */
-    public void throwIfAny(String what) {
+    public void throwIfAny(String subject) {
         if (!found.isEmpty()) {
-            throw new BadArgumentsException(what, found, misplaced);
+            throw new BadArgumentsException(subject, found, misplaced);
         }
     }
 }

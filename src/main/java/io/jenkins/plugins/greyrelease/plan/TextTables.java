@@ -14,7 +14,7 @@ public final class TextTables {
      * spaces. Every line ends with a newline.
      */
     public static String aligned(List<List<String>> rows) {
-        return lines(rows, widths(rows, endless(rows)));
+        return lines(rows, widths(rows, unlimitedWidths(rows)));
     }
 
     /**
@@ -25,7 +25,7 @@ public final class TextTables {
      * @param indent the prefix of continuation lines
      */
     public static String fitted(List<List<String>> rows, int width, String indent) {
-        int[] widths = widths(rows, endless(rows));
+        int[] widths = widths(rows, unlimitedWidths(rows));
         int last = widths.length == 0 ? 0 : widths[widths.length - 1];
         return lines(rows, widths(rows, narrowed(widths, width - Math.min(last, width / 4))))
                 .lines()
@@ -33,7 +33,7 @@ public final class TextTables {
                 .collect(Collectors.joining());
     }
 
-    private static int[] endless(List<List<String>> rows) {
+    private static int[] unlimitedWidths(List<List<String>> rows) {
         int[] widths = new int[rows.isEmpty() ? 0 : rows.get(0).size()];
         Arrays.fill(widths, Integer.MAX_VALUE);
         return widths;
@@ -59,12 +59,12 @@ public final class TextTables {
     }
 
     /** For each column, the width of its widest cell that is within the column's limit. */
-    private static int[] widths(List<List<String>> rows, int[] most) {
-        int[] widths = new int[most.length];
+    private static int[] widths(List<List<String>> rows, int[] maxWidths) {
+        int[] widths = new int[maxWidths.length];
         for (List<String> row : rows) {
             for (int column = 0; column < widths.length; column++) {
                 int cell = width(row.get(column));
-                widths[column] = cell > most[column] ? widths[column] : Math.max(widths[column], cell);
+                widths[column] = cell > maxWidths[column] ? widths[column] : Math.max(widths[column], cell);
             }
         }
         return widths;
@@ -94,18 +94,18 @@ public final class TextTables {
             return line;
         }
         StringBuilder text = new StringBuilder();
-        StringBuilder now = new StringBuilder();
-        boolean begun = false;
+        StringBuilder currentLine = new StringBuilder();
+        boolean hasWord = false;
         for (String word : line.split("(?<=\\S) ")) {
-            if (begun && width(now) + 1 + width(word) > width) {
-                text.append(now).append('\n');
-                now = new StringBuilder(indent).append(word.stripLeading());
+            if (hasWord && width(currentLine) + 1 + width(word) > width) {
+                text.append(currentLine).append('\n');
+                currentLine = new StringBuilder(indent).append(word.stripLeading());
             } else {
-                now.append(begun ? " " : "").append(word);
+                currentLine.append(hasWord ? " " : "").append(word);
             }
-            begun = true;
+            hasWord = true;
         }
-        return text.append(now).toString();
+        return text.append(currentLine).toString();
     }
 
     /**

@@ -26,19 +26,20 @@ final class WavePlanner {
      * Returns the waves of a request, one lane after another.
      *
      * @param done the completed waves, which are kept unchanged
-     * @param begun the number of the wave in progress, by cluster; the cluster stays in that wave
+     * @param currentWaves the number of the wave in progress, by cluster; the cluster stays in that wave
      */
     static List<Wave> waves(
-            PlanRequest request, Map<String, Integer> desired, List<Wave> done, Map<String, Integer> begun) {
+            PlanRequest request, Map<String, Integer> desired, List<Wave> done, Map<String, Integer> currentWaves) {
         if (request.spread() != Spread.SEQUENCE) {
-            return new WavePlanner(desired, request.spread() == Spread.EVEN).lane(request.batches(), done, begun);
+            return new WavePlanner(desired, request.spread() == Spread.EVEN)
+                    .lane(request.batches(), done, currentWaves);
         }
         List<Wave> waves = new ArrayList<>();
         desired.forEach((cluster, pods) -> waves.addAll(new WavePlanner(Map.of(cluster, pods), false)
                 .lane(
                         request.batches(),
                         done.stream().filter(w -> w.in(cluster).isPresent()).toList(),
-                        begun.containsKey(cluster) ? Map.of(cluster, begun.get(cluster)) : Map.of())));
+                        currentWaves.containsKey(cluster) ? Map.of(cluster, currentWaves.get(cluster)) : Map.of())));
         return waves;
     }
 
@@ -46,7 +47,7 @@ final class WavePlanner {
      * Returns the waves of one lane. Waves that add no pods are dropped. A cluster in which the app has zero pods still
      * needs the new template, so it joins the last wave.
      */
-    private List<Wave> lane(List<BatchSize> batches, List<Wave> done, Map<String, Integer> begun) {
+    private List<Wave> lane(List<BatchSize> batches, List<Wave> done, Map<String, Integer> currentWaves) {
         List<Map<String, Integer>> steps = new ArrayList<>();
         for (Wave wave : done) {
             Map<String, Integer> step = new LinkedHashMap<>();
@@ -61,7 +62,7 @@ final class WavePlanner {
                 steps.add(step(size));
             }
         }
-        begun.forEach((cluster, number) -> {
+        currentWaves.forEach((cluster, number) -> {
             while (steps.size() < number) {
                 steps.add(new LinkedHashMap<>());
             }

@@ -44,7 +44,7 @@ public record Configuration(String from, ConfigFiles files, Place place) {
         return plainName(app) + "-" + files.hash();
     }
 
-    public ConfigMap object(String namespace, String app, Map<String, String> labels) {
+    public ConfigMap toConfigMap(String namespace, String app, Map<String, String> labels) {
         return new ConfigMapBuilder()
                 .withNewMetadata()
                 .withName(name(app))

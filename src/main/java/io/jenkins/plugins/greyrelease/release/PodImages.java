@@ -34,7 +34,7 @@ public final class PodImages {
 
     /** Returns the distinct images in order. */
     public static List<String> of(PodTemplateSpec template) {
-        return Stream.concat(containers(template.getSpec().getContainers()), inits(template))
+        return Stream.concat(containers(template.getSpec().getContainers()), initContainers(template))
                 .map(Container::getImage)
                 .distinct()
                 .toList();
@@ -45,7 +45,7 @@ public final class PodImages {
      * change.
      */
     public static String released(String app, Optional<PodTemplateSpec> before, PodTemplateSpec after) {
-        List<Container> own = ownFirst(app, after);
+        List<Container> own = mainContainerFirst(app, after);
         List<String> old = before.map(PodImages::of).orElse(List.of());
         return own.stream()
                 .map(Container::getImage)
@@ -58,13 +58,14 @@ public final class PodImages {
      * Returns the containers with the main container first. The main container is the one named after the app, else the
      * default container of {@code kubectl logs}, else the one whose image is named after the app.
      */
-    public static List<Container> ownFirst(String app, PodTemplateSpec template) {
+    public static List<Container> mainContainerFirst(String app, PodTemplateSpec template) {
         Map<String, String> annotations =
                 template.getMetadata() == null ? null : template.getMetadata().getAnnotations();
-        String byDefault = annotations == null ? null : annotations.get("kubectl.kubernetes.io/default-container");
+        String defaultContainer =
+                annotations == null ? null : annotations.get("kubectl.kubernetes.io/default-container");
         return containers(template.getSpec().getContainers())
                 .sorted(Comparator.comparing((Container each) -> !each.getName().equals(app))
-                        .thenComparing(each -> !each.getName().equals(byDefault))
+                        .thenComparing(each -> !each.getName().equals(defaultContainer))
                         .thenComparing(each ->
                                 !repository(String.valueOf(each.getImage())).endsWith("/" + app)))
                 .toList();
@@ -78,7 +79,7 @@ public final class PodImages {
         return new PodTemplateSpecBuilder(template)
                 .editSpec()
                 .withContainers(replaced(containers(template.getSpec().getContainers()), other))
-                .withInitContainers(replaced(inits(template), other))
+                .withInitContainers(replaced(initContainers(template), other))
                 .endSpec()
                 .build();
     }
@@ -92,11 +93,11 @@ public final class PodImages {
                 .toList();
     }
 
-    private static Stream<Container> inits(PodTemplateSpec template) {
-        return inits(template.getSpec());
+    private static Stream<Container> initContainers(PodTemplateSpec template) {
+        return initContainers(template.getSpec());
     }
 
-    public static Stream<Container> inits(PodSpec pod) {
+    public static Stream<Container> initContainers(PodSpec pod) {
         return containers(pod.getInitContainers());
     }
 

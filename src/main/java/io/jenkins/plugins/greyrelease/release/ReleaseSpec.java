@@ -59,16 +59,16 @@ public record ReleaseSpec(
     }
 
     /** Returns a copy that lists only the remaining clusters, as if only those had been requested. */
-    public ReleaseSpec inThoseLeft() {
+    public ReleaseSpec inRemainingClusters() {
         return with(
                 change,
                 clusters.stream().filter(each -> !without.contains(each)).toList(),
                 without);
     }
 
-    private ReleaseSpec with(Change other, List<String> where, List<String> leftOut) {
+    private ReleaseSpec with(Change other, List<String> where, List<String> skipped) {
         return new ReleaseSpec(
-                app, namespace, other, where, batches, limits, timing, failures, traffic, gitopsHandled, leftOut);
+                app, namespace, other, where, batches, limits, timing, failures, traffic, gitopsHandled, skipped);
     }
 
     /** The new version of an app. */

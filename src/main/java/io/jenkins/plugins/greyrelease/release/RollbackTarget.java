@@ -21,7 +21,7 @@ public record RollbackTarget(List<String> images, List<String> templates) {
     }
 
     /** Returns the comma-separated images. */
-    public String words() {
+    public String describe() {
         return String.join(", ", images);
     }
 }

@@ -18,22 +18,22 @@ public final class AdminLog {
     }
 
     /** The prefix of a log line about a release: {@code gd9-a shop/cart release x7f2q: }. */
-    public static String place(String clusters, String namespace, String app, String release) {
+    public static String prefix(String clusters, String namespace, String app, String release) {
         return clusters + " " + namespace + "/" + app + (release.isEmpty() ? "" : " release " + release) + ": ";
     }
 
     /** Logs a line. The supplier is called only if the level is enabled. */
-    public void line(Level level, Supplier<String> words) {
+    public void line(Level level, Supplier<String> message) {
         // Without an explicit class name, the logger would infer AdminLog from the stack.
-        logger.logp(level, logger.getName(), null, () -> clean(words.get()));
+        logger.logp(level, logger.getName(), null, () -> clean(message.get()));
     }
 
     /** Logs a bug in this program, with its stack trace. */
-    public void defect(Throwable thrown, Supplier<String> words) {
-        logger.logp(Level.SEVERE, logger.getName(), null, thrown, () -> clean(words.get()));
+    public void defect(Throwable thrown, Supplier<String> message) {
+        logger.logp(Level.SEVERE, logger.getName(), null, thrown, () -> clean(message.get()));
     }
 
-    private static String clean(String words) {
-        return Printable.entry(Redaction.withoutUserInfo(words));
+    private static String clean(String message) {
+        return Printable.entry(Redaction.withoutUserInfo(message));
     }
 }

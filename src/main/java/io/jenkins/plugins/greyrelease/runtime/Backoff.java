@@ -13,33 +13,33 @@ public final class Backoff {
     private static final int JITTER_STEPS = 36 * 36;
 
     private final Ids ids;
-    private final Duration first;
-    private final Duration longest;
+    private final Duration initialDelay;
+    private final Duration maxDelay;
     private int failures;
 
     /**
      * @param ids the source of randomness
-     * @param first upper bound of the first delay
-     * @param longest upper bound of all delays
+     * @param initialDelay upper bound of the first delay
+     * @param maxDelay upper bound of all delays
      */
-    public Backoff(Ids ids, Duration first, Duration longest) {
+    public Backoff(Ids ids, Duration initialDelay, Duration maxDelay) {
         this.ids = ids;
-        this.first = first;
-        this.longest = longest;
+        this.initialDelay = initialDelay;
+        this.maxDelay = maxDelay;
     }
 
     /** The next delay: between half and all of the current bound, which then doubles. */
     public Duration next() {
-        long bound = first.toMillis() << Math.min(failures, 20);
+        long bound = initialDelay.toMillis() << Math.min(failures, 20);
         failures++;
-        bound = Math.min(bound, longest.toMillis());
+        bound = Math.min(bound, maxDelay.toMillis());
         return Duration.ofMillis(bound / 2 + bound / 2 * jitter() / (JITTER_STEPS - 1));
     }
 
     /** Like {@link #next}, but returns at least the delay that the server requested, if any. */
-    public Duration next(Optional<Duration> asked) {
+    public Duration next(Optional<Duration> retryAfter) {
         Duration own = next();
-        return asked.filter(least -> least.compareTo(own) > 0).orElse(own);
+        return retryAfter.filter(least -> least.compareTo(own) > 0).orElse(own);
     }
 
     /** Resets the delay to its initial value. Call this after a success. */

@@ -18,7 +18,7 @@ public final class Causes {
     }
 
     /** The message of the unwrapped cause, or its class name if it has no message. */
-    public static String words(Throwable failure) {
+    public static String describe(Throwable failure) {
         Throwable cause = of(failure);
         return cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
     }

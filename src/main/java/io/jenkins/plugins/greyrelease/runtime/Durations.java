@@ -31,12 +31,12 @@ public final class Durations {
      */
     public static Duration parse(Object value) {
         String text = String.valueOf(value).strip();
-        String small = text.toLowerCase(Locale.ROOT);
-        Matcher parts = SHORT.matcher(small);
+        String lowerCase = text.toLowerCase(Locale.ROOT);
+        Matcher parts = SHORT.matcher(lowerCase);
         if (SECONDS.matcher(text).matches()) {
             return Duration.ofSeconds(Long.parseLong(text));
         }
-        if (!small.isEmpty() && parts.matches()) {
+        if (!lowerCase.isEmpty() && parts.matches()) {
             return Duration.ofDays(part(parts, 1))
                     .plusHours(part(parts, 2))
                     .plusMinutes(part(parts, 3))
@@ -115,7 +115,7 @@ public final class Durations {
      * Formats a duration with at most two units, rounded down: {@code 3 min 10 s}. Durations below ten seconds get one
      * decimal: {@code 2.5 s}.
      */
-    public static String words(Duration time) {
+    public static String describe(Duration time) {
         if (time.compareTo(Duration.ofSeconds(10)) < 0) {
             long tenths = time.toMillis() / 100;
             return say("page.seconds", "{0} s", tenths % 10 == 0 ? tenths / 10 : tenths / 10 + "." + tenths % 10);

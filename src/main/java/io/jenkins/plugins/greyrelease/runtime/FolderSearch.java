@@ -20,22 +20,22 @@ public final class FolderSearch {
     private FolderSearch() {}
 
     /** Returns the matching files and directories at any depth, sorted. */
-    public static List<Path> in(Path folder, Predicate<Path> wanted) throws IOException {
-        return in(folder, Integer.MAX_VALUE, wanted);
+    public static List<Path> in(Path directory, Predicate<Path> filter) throws IOException {
+        return in(directory, Integer.MAX_VALUE, filter);
     }
 
     /** @param depth 0 for only the directory itself, 1 to include its direct children */
-    public static List<Path> in(Path folder, int depth, Predicate<Path> wanted) throws IOException {
+    public static List<Path> in(Path directory, int depth, Predicate<Path> filter) throws IOException {
         List<Path> found = new ArrayList<>();
-        Files.walkFileTree(folder, Set.of(), depth, new SimpleFileVisitor<>() {
+        Files.walkFileTree(directory, Set.of(), depth, new SimpleFileVisitor<>() {
             @Override
-            public FileVisitResult preVisitDirectory(Path below, BasicFileAttributes attributes) {
-                return visitFile(below, attributes);
+            public FileVisitResult preVisitDirectory(Path subdirectory, BasicFileAttributes attributes) {
+                return visitFile(subdirectory, attributes);
             }
 
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                if (wanted.test(file)) {
+                if (filter.test(file)) {
                     found.add(file);
                 }
                 return FileVisitResult.CONTINUE;
@@ -43,7 +43,7 @@ public final class FolderSearch {
 
             @Override
             public FileVisitResult visitFileFailed(Path file, IOException failure) throws IOException {
-                if (failure instanceof NoSuchFileException && !file.equals(folder)) {
+                if (failure instanceof NoSuchFileException && !file.equals(directory)) {
                     return FileVisitResult.CONTINUE;
                 }
                 throw failure;

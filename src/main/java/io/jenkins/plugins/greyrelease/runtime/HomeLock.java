@@ -18,7 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class HomeLock implements ProcessProof {
     private static final String NAME = "process.lock";
     /** The files that this process has locked. Opening and closing one of them again would release its lock. */
-    private static final Set<Path> OWN = ConcurrentHashMap.newKeySet();
+    private static final Set<Path> LOCKED_FILES = ConcurrentHashMap.newKeySet();
 
     /** Referenced until the process exits, because an unreferenced channel is closed, which releases the lock. */
     private final FileChannel held;
@@ -36,16 +36,16 @@ public final class HomeLock implements ProcessProof {
      * Acquires the lock for the lifetime of this process. If the lock is unavailable, the result proves nothing, so
      * other processes have to wait.
      *
-     * @param folder the directory, which is created if it is missing
+     * @param directory the directory, which is created if it is missing
      */
-    public static ProcessProof take(Path folder, Ids ids) {
-        return take(folder, ProcessLock.BOOT_ID, ids);
+    public static ProcessProof take(Path directory, Ids ids) {
+        return take(directory, ProcessLock.BOOT_ID, ids);
     }
 
-    static ProcessProof take(Path folder, Path bootId, Ids ids) {
+    static ProcessProof take(Path directory, Path bootId, Ids ids) {
         try {
-            Path file = Files.createDirectories(folder).toRealPath().resolve(NAME);
-            if (!OWN.add(file)) {
+            Path file = Files.createDirectories(directory).toRealPath().resolve(NAME);
+            if (!LOCKED_FILES.add(file)) {
                 return NONE;
             }
             if (Files.notExists(file)) {

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 
 /** Converts the UTC timestamps in shared messages to the reader's time zone. */
 public final class LocalTimes {
-    private static final DateTimeFormatter MOMENT = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT);
+    private static final DateTimeFormatter FORMAT = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT);
     private static final Pattern INSTANT =
             Pattern.compile("\\b\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d(:\\d\\d(\\.\\d+)?)?Z");
 
@@ -23,6 +23,6 @@ public final class LocalTimes {
 
     /** Formats an instant in the given zone. */
     public static String shown(ZoneId zone, Instant at) {
-        return MOMENT.withZone(zone).format(at);
+        return FORMAT.withZone(zone).format(at);
     }
 }

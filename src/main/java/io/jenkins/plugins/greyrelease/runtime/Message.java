@@ -37,7 +37,8 @@ public record Message(String code, List<Message> args, String text) {
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\d)}");
 
     /** The translation function for the page that this thread is rendering. */
-    private static final ThreadLocal<Function<Message, String>> READER = ThreadLocal.withInitial(() -> Message::text);
+    private static final ThreadLocal<Function<Message, String>> TRANSLATOR =
+            ThreadLocal.withInitial(() -> Message::text);
 
     public Message {
         args = List.copyOf(args);
@@ -61,17 +62,17 @@ public record Message(String code, List<Message> args, String text) {
 
     /** Renders a page. During rendering, {@link #shown} translates with the given function. */
     public static String render(Function<Message, String> translation, Supplier<String> page) {
-        READER.set(translation);
+        TRANSLATOR.set(translation);
         try {
             return page.get();
         } finally {
-            READER.remove();
+            TRANSLATOR.remove();
         }
     }
 
     /** The text in the language of the page that is being rendered; English outside of {@link #render}. */
     public String shown() {
-        return READER.get().apply(this);
+        return TRANSLATOR.get().apply(this);
     }
 
     /** Returns a message unchanged, and wraps any other value as plain text. */

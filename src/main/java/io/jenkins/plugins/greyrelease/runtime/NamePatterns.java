@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 /** Patterns of valid names and image references. */
 public final class NamePatterns {
     /** The maximum length of a DNS label and of a label value. */
-    public static final int LONGEST_LABEL = 63;
+    public static final int MAX_LABEL_LENGTH = 63;
 
     /** Name of a Deployment: RFC 1123 subdomain. */
     public static final Pattern NAME =

@@ -6,15 +6,14 @@ import java.util.regex.Pattern;
 
 /** Warns about credentials that are sent over unencrypted HTTP. */
 public final class PlainHttp {
-    private static final Pattern THIS_MACHINE =
-            Pattern.compile("http://(?:localhost|127\\.[0-9.]+|\\[::1])(?:[:/].*)?");
+    private static final Pattern LOOPBACK = Pattern.compile("http://(?:localhost|127\\.[0-9.]+|\\[::1])(?:[:/].*)?");
 
     private PlainHttp() {}
 
     /** Returns a warning for a URL to which credentials are sent, or empty if it uses https or a loopback address. */
-    public static Optional<String> remark(String url) {
+    public static Optional<String> warning(String url) {
         String address = url.toLowerCase(Locale.ROOT);
-        return !address.startsWith("http://") || THIS_MACHINE.matcher(address).matches()
+        return !address.startsWith("http://") || LOOPBACK.matcher(address).matches()
                 ? Optional.empty()
                 : Optional.of("it is reached over http: others in the network can read the credentials; use https");
     }

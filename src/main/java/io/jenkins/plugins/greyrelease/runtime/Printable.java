@@ -17,17 +17,17 @@ public final class Printable {
     private Printable() {}
 
     /** Removes ANSI escape sequences, and replaces other control characters except newlines and tabs with U+FFFD. */
-    public static String text(String words) {
-        return CONTROL.matcher(SEQUENCE.matcher(words).replaceAll("")).replaceAll("\uFFFD");
+    public static String text(String input) {
+        return CONTROL.matcher(SEQUENCE.matcher(input).replaceAll("")).replaceAll("\uFFFD");
     }
 
     /** Converts to a single line: each run of white space, line separators and control characters becomes one space. */
-    public static String line(String words) {
-        return SPACE.matcher(words).replaceAll(" ");
+    public static String line(String input) {
+        return SPACE.matcher(input).replaceAll(" ");
     }
 
     /** Like {@link #text}, but indents continuation lines, so that none can be mistaken for a separate log entry. */
-    public static String entry(String words) {
-        return text(words).replace("\n", "\n    ");
+    public static String entry(String input) {
+        return text(input).replace("\n", "\n    ");
     }
 }

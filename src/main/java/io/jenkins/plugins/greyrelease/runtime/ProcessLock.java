@@ -30,16 +30,16 @@ public final class ProcessLock implements ProcessProof, AutoCloseable {
     static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
     private static final Pattern MARK = Pattern.compile("([a-z0-9]{16})-([0-9a-f]{32})");
     /** The files that this process has locked. Opening and closing one of them would release its lock. */
-    private static final Set<String> OWN = ConcurrentHashMap.newKeySet();
+    private static final Set<String> LOCKED_FILES = ConcurrentHashMap.newKeySet();
 
-    private final Path folder;
+    private final Path directory;
     private final Path bootId;
     private final String name;
     private final FileChannel held;
     private final String mark;
 
-    private ProcessLock(Path folder, Path bootId, String name, FileChannel held, String mark) {
-        this.folder = folder;
+    private ProcessLock(Path directory, Path bootId, String name, FileChannel held, String mark) {
+        this.directory = directory;
         this.bootId = bootId;
         this.name = name;
         this.held = held;
@@ -50,21 +50,21 @@ public final class ProcessLock implements ProcessProof, AutoCloseable {
      * Acquires a lock for this process. Returns empty if locking is not possible, in which case other processes have to
      * wait.
      */
-    public static Optional<ProcessLock> take(Path folder, Ids ids) {
-        return take(folder, BOOT_ID, ids);
+    public static Optional<ProcessLock> take(Path directory, Ids ids) {
+        return take(directory, BOOT_ID, ids);
     }
 
-    static Optional<ProcessLock> take(Path folder, Path bootId, Ids ids) {
+    static Optional<ProcessLock> take(Path directory, Path bootId, Ids ids) {
         String name = ids.next(16);
-        Path file = file(folder, name);
+        Path file = file(directory, name);
         try {
             // Only the owner may lock the file, so that other users cannot make a dead process appear alive.
             Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
             String mark = name + "-" + identity(bootId, file);
-            OWN.add(name);
+            LOCKED_FILES.add(name);
             FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE);
             if (channel.tryLock() != null) {
-                return Optional.of(new ProcessLock(folder, bootId, name, channel, mark));
+                return Optional.of(new ProcessLock(directory, bootId, name, channel, mark));
             }
             channel.close();
         } catch (IOException | UnsupportedOperationException e) {
@@ -82,10 +82,10 @@ public final class ProcessLock implements ProcessProof, AutoCloseable {
     @Override
     public boolean ended(String other) {
         Matcher named = MARK.matcher(other);
-        if (!named.matches() || OWN.contains(named.group(1))) {
+        if (!named.matches() || LOCKED_FILES.contains(named.group(1))) {
             return false;
         }
-        Path file = file(folder, named.group(1));
+        Path file = file(directory, named.group(1));
         if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
             return false;
         }
@@ -104,17 +104,17 @@ public final class ProcessLock implements ProcessProof, AutoCloseable {
     @Override
     public void close() {
         try {
-            Files.deleteIfExists(file(folder, name));
+            Files.deleteIfExists(file(directory, name));
             held.close();
         } catch (IOException e) {
             throw new UncheckedIOException("give up the lock of this process", e);
         } finally {
-            OWN.remove(name);
+            LOCKED_FILES.remove(name);
         }
     }
 
-    private static Path file(Path folder, String name) {
-        return folder.resolve("grey-process-" + name);
+    private static Path file(Path directory, String name) {
+        return directory.resolve("grey-process-" + name);
     }
 
     /** A hash that identifies the file and the current boot of the machine. */

@@ -8,7 +8,7 @@ import java.util.Optional;
 /** Suggests the intended spelling of a mistyped name. */
 public final class ProcessNames {
 
-    private static final int SHORT = 3;
+    private static final int SHORT_NAME_LENGTH = 3;
 
     private ProcessNames() {}
 
@@ -34,7 +34,7 @@ public final class ProcessNames {
                 ? Optional.empty()
                 : nearest(wrong, known)
                         .filter(name -> distance(wrong, name) <= 1)
-                        .filter(name -> wrong.length() > SHORT || name.length() != wrong.length());
+                        .filter(name -> wrong.length() > SHORT_NAME_LENGTH || name.length() != wrong.length());
     }
 
     /** Returns a message suffix such as {@code ; did you mean 'x'?}, or an empty string. */

@@ -18,14 +18,14 @@ public final class RandomIds implements Ids {
         if (length < 4 || length > 32) {
             throw new IllegalArgumentException("an identifier has 4 to 32 characters, not " + length);
         }
-        StringBuilder id = new StringBuilder(length).append(one(LETTERS));
+        StringBuilder id = new StringBuilder(length).append(randomChar(LETTERS));
         while (id.length() < length) {
-            id.append(one(LETTERS_AND_DIGITS));
+            id.append(randomChar(LETTERS_AND_DIGITS));
         }
         return id.toString();
     }
 
-    private char one(String of) {
-        return of.charAt(random.nextInt(of.length()));
+    private char randomChar(String alphabet) {
+        return alphabet.charAt(random.nextInt(alphabet.length()));
     }
 }

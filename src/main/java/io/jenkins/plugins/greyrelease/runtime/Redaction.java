@@ -20,9 +20,9 @@ public final class Redaction {
     /** The replacement for a secret. */
     public static final String HIDDEN = "****";
 
-    private static final int SHORTEST = 4;
-    private static final int CODED_BYTES = 3;
-    private static final String CODED = "[A-Za-z0-9+/_-]";
+    private static final int MIN_SECRET_LENGTH = 4;
+    private static final int BASE64_GROUP_BYTES = 3;
+    private static final String BASE64_DIGIT = "[A-Za-z0-9+/_-]";
     private static final String BASIC = "basic ";
     private static final Pattern USER_INFO = Pattern.compile("(?<=//)[^\\s/?#@'\"]*(?:@[^\\s/?#@'\"]*)*@");
 
@@ -32,7 +32,7 @@ public final class Redaction {
     private Redaction(Collection<String> secrets) {
         this.secrets = List.copyOf(secrets);
         this.forms = secrets.stream()
-                .filter(each -> each.length() >= SHORTEST)
+                .filter(each -> each.length() >= MIN_SECRET_LENGTH)
                 .distinct()
                 // Longest first, so that a secret that contains another is removed completely.
                 .sorted(Comparator.comparingInt(String::length).reversed())
@@ -83,15 +83,13 @@ public final class Redaction {
     }
 
     /** Removes credentials from a URL: {@code https://me:word@git.example/x} becomes {@code https://git.example/x}. */
-    public static String plain(String address) {
-        return address.matches("(?i)https?://.*")
-                ? USER_INFO.matcher(address).replaceFirst("")
-                : withoutUserInfo(address);
+    public static String plain(String url) {
+        return url.matches("(?i)https?://.*") ? USER_INFO.matcher(url).replaceFirst("") : withoutUserInfo(url);
     }
 
     /** Whether a URL contains a user name or password. */
-    public static boolean hasUserInfo(String address) {
-        return USER_INFO.matcher(address).find();
+    public static boolean hasUserInfo(String url) {
+        return USER_INFO.matcher(url).find();
     }
 
     /**
@@ -100,17 +98,22 @@ public final class Redaction {
      */
     private static Pattern forms(String secret) {
         byte[] bytes = secret.getBytes(StandardCharsets.UTF_8);
-        StringBuilder ways = new StringBuilder();
-        secret.codePoints().forEach(each -> ways.append(character(each)));
-        ways.append('|').append(HexFormat.of().formatHex(bytes));
+        StringBuilder alternatives = new StringBuilder();
+        secret.codePoints().forEach(each -> alternatives.append(character(each)));
+        alternatives.append('|').append(HexFormat.of().formatHex(bytes));
         // A prefix such as "Bearer " or a user name shifts the Base64 alignment.
-        for (int before = 0; before < CODED_BYTES; before++) {
+        for (int before = 0; before < BASE64_GROUP_BYTES; before++) {
             String digits = digits(bytes, before).replace("+", "[+-]").replace("/", "[/_]");
-            ways.append("|(?<!").append(CODED).append(')').append(CODED).append("{0,400}?");
-            ways.append(digits).append(CODED).append("*={0,2}");
+            alternatives
+                    .append("|(?<!")
+                    .append(BASE64_DIGIT)
+                    .append(')')
+                    .append(BASE64_DIGIT)
+                    .append("{0,400}?");
+            alternatives.append(digits).append(BASE64_DIGIT).append("*={0,2}");
         }
         // Hexadecimal digits may be upper or lower case.
-        return Pattern.compile(ways.toString(), Pattern.CASE_INSENSITIVE);
+        return Pattern.compile(alternatives.toString(), Pattern.CASE_INSENSITIVE);
     }
 
     /**
@@ -129,32 +132,36 @@ public final class Redaction {
      * A pattern for one character, literal or escaped as in URLs, JSON and HTML, including nested escapes such as
      * {@code \\\"} and {@code &amp;quot;}.
      */
-    private static String character(int point) {
-        String text = Character.toString(point);
+    private static String character(int codePoint) {
+        String text = Character.toString(codePoint);
         String plain = Pattern.quote(text);
-        if (Character.isLetterOrDigit(point) && point < 0x80) {
+        if (Character.isLetterOrDigit(codePoint) && codePoint < 0x80) {
             return plain;
         }
-        StringBuilder ways = new StringBuilder("(?:\\\\*(?:" + plain);
-        if (point == ' ') {
-            ways.append("|\\+");
+        StringBuilder alternatives = new StringBuilder("(?:\\\\*(?:" + plain);
+        if (codePoint == ' ') {
+            alternatives.append("|\\+");
         }
-        ways.append('|').append(HexFormat.of().withPrefix("%").formatHex(text.getBytes(StandardCharsets.UTF_8)));
+        alternatives
+                .append('|')
+                .append(HexFormat.of().withPrefix("%").formatHex(text.getBytes(StandardCharsets.UTF_8)));
         for (char unit : text.toCharArray()) {
-            ways.append(unit == text.charAt(0) ? "|" : "").append(String.format("\\\\u%04x", (int) unit));
+            alternatives.append(unit == text.charAt(0) ? "|" : "").append(String.format("\\\\u%04x", (int) unit));
         }
-        ways.append("|&(?:amp;)*#0*")
-                .append(point)
+        alternatives
+                .append("|&(?:amp;)*#0*")
+                .append(codePoint)
                 .append(";|&(?:amp;)*#x0*")
-                .append(Integer.toHexString(point))
+                .append(Integer.toHexString(codePoint))
                 .append(';');
-        int named = "&<>\"'".indexOf(point);
+        int named = "&<>\"'".indexOf(codePoint);
         if (named >= 0) {
-            ways.append("|&(?:amp;)*")
+            alternatives
+                    .append("|&(?:amp;)*")
                     .append(List.of("amp", "lt", "gt", "quot", "apos").get(named))
                     .append(';');
         }
-        return ways.append("))").toString();
+        return alternatives.append("))").toString();
     }
 
     @Override

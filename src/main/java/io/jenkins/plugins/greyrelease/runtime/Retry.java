@@ -12,22 +12,22 @@ import java.util.function.Supplier;
  * @param pause the delay between attempts
  * @param passes tests whether a failure, unwrapped by {@link Causes}, is transient
  */
-public record Retry(Scheduler scheduler, int tries, Duration pause, Predicate<Throwable> passes) {
+public record Retry(Scheduler scheduler, int maxAttempts, Duration pause, Predicate<Throwable> isTransient) {
 
     /** Calls until an attempt succeeds, or fails with the last attempt's exception. */
     public <T> CompletableFuture<T> call(Supplier<CompletableFuture<T>> call) {
         return call(call, 1);
     }
 
-    private <T> CompletableFuture<T> call(Supplier<CompletableFuture<T>> call, int number) {
+    private <T> CompletableFuture<T> call(Supplier<CompletableFuture<T>> call, int attempt) {
         return call.get().exceptionallyCompose(failure -> {
             Throwable cause = Causes.of(failure);
-            if (number >= tries || !passes.test(cause)) {
+            if (attempt >= maxAttempts || !isTransient.test(cause)) {
                 return CompletableFuture.failedFuture(cause);
             }
             CompletableFuture<Void> paused = new CompletableFuture<>();
             scheduler.after(pause, () -> paused.complete(null));
-            return paused.thenCompose(over -> call(call, number + 1));
+            return paused.thenCompose(over -> call(call, attempt + 1));
         });
     }
 }

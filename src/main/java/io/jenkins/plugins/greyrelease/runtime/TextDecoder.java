@@ -19,7 +19,7 @@ import java.util.Arrays;
 public final class TextDecoder {
     private static final Charset UTF_32BE = Charset.forName("UTF-32BE");
     private static final Charset UTF_32LE = Charset.forName("UTF-32LE");
-    private static final char MARK = '\uFEFF';
+    private static final char BOM = '\uFEFF';
     private static final byte[] ZIP = {'P', 'K', 3, 4};
     private static final byte[] OLD_OFFICE = {(byte) 0xd0, (byte) 0xcf, 0x11, (byte) 0xe0};
 
@@ -34,11 +34,11 @@ public final class TextDecoder {
         Charset charset = charset(bytes);
         // Validate in a separate pass, because a strict decoder would hold a second copy of the text, at two bytes per
         // character.
-        int wrong = firstWrong(bytes, charset);
-        if (wrong >= 0) {
-            throw new EncodingException(problem(bytes, charset, wrong));
+        int invalidIndex = firstInvalidByte(bytes, charset);
+        if (invalidIndex >= 0) {
+            throw new EncodingException(problem(bytes, charset, invalidIndex));
         }
-        byte[] mark = String.valueOf(MARK).getBytes(charset);
+        byte[] mark = String.valueOf(BOM).getBytes(charset);
         int start = startsWith(bytes, mark) ? mark.length : 0;
         return new String(bytes, start, bytes.length - start, charset);
     }
@@ -51,21 +51,21 @@ public final class TextDecoder {
      * Reads a file that should be small. The limit is enforced while reading, because the reported length is
      * unreliable: a file can grow, and {@code /dev/zero} has neither a length nor an end.
      *
-     * @param most the maximum number of bytes
+     * @param maxBytes the maximum number of bytes
      * @throws EncodingException if the file is too large or is not text
      */
-    public static String read(InputStream in, int most) throws IOException {
-        byte[] bytes = in.readNBytes(most + 1);
-        if (bytes.length > most) {
-            throw new EncodingException("has more than " + most + " bytes, the most that is read of such a file");
+    public static String read(InputStream in, int maxBytes) throws IOException {
+        byte[] bytes = in.readNBytes(maxBytes + 1);
+        if (bytes.length > maxBytes) {
+            throw new EncodingException("has more than " + maxBytes + " bytes, the most that is read of such a file");
         }
         return decode(bytes);
     }
 
     /** Like {@link #read(InputStream, int)}, for a local file. */
-    public static String read(Path file, int most) throws IOException {
+    public static String read(Path file, int maxBytes) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
-            return read(in, most);
+            return read(in, maxBytes);
         }
     }
 
@@ -99,7 +99,7 @@ public final class TextDecoder {
         return StandardCharsets.UTF_8;
     }
 
-    private static String problem(byte[] bytes, Charset charset, int wrong) {
+    private static String problem(byte[] bytes, Charset charset, int invalidIndex) {
         if (startsWith(bytes, ZIP) || startsWith(bytes, OLD_OFFICE)) {
             return "is not text: it is an Excel workbook, another office document or a ZIP archive. If it is a"
                     + " spreadsheet, save the sheet as 'CSV UTF-8'";
@@ -108,18 +108,19 @@ public final class TextDecoder {
             return "begins as " + charset + " text, but is not; save it as UTF-8";
         }
         int line = 1;
-        for (int i = 0; i < wrong; i++) {
+        for (int i = 0; i < invalidIndex; i++) {
             line += bytes[i] == '\n' ? 1 : 0;
         }
-        String guess = chinese(bytes, wrong) ? "GB18030 (Chinese Windows)" : "an older encoding, such as Windows-1252";
-        String from = chinese(bytes, wrong) ? "GB18030" : "WINDOWS-1252";
+        String guess =
+                chinese(bytes, invalidIndex) ? "GB18030 (Chinese Windows)" : "an older encoding, such as Windows-1252";
+        String from = chinese(bytes, invalidIndex) ? "GB18030" : "WINDOWS-1252";
         return "is not UTF-8 text: line " + line + " has the byte 0x"
-                + String.format("%02X", bytes[wrong]) + ". If it is text in " + guess
+                + String.format("%02X", bytes[invalidIndex]) + ". If it is text in " + guess
                 + ", save it as UTF-8: in an editor, or with iconv -f " + from + " -t UTF-8";
     }
 
     /** The index of the first byte that cannot be decoded, or -1. */
-    private static int firstWrong(byte[] bytes, Charset charset) {
+    private static int firstInvalidByte(byte[] bytes, Charset charset) {
         ByteBuffer in = ByteBuffer.wrap(bytes);
         var decoder = charset.newDecoder();
         var out = CharBuffer.allocate(4096);

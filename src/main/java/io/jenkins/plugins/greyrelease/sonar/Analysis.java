@@ -23,7 +23,7 @@ public record Analysis(String project, Optional<String> branch, Optional<String>
     }
 
     /** Returns a description such as {@code branch main of shop-cart}. */
-    public String words() {
+    public String describe() {
         if (project.isEmpty()) {
             return "task " + task.orElseThrow();
         }

@@ -24,41 +24,41 @@ import org.sonarqube.ws.Ce;
  * scheduler's threads.
  */
 public final class GateWait {
-    private static final Duration FIRST = Duration.ofSeconds(2);
-    private static final Duration LONGEST = Duration.ofMinutes(1);
+    private static final Duration INITIAL_POLL_INTERVAL = Duration.ofSeconds(2);
+    private static final Duration MAX_POLL_INTERVAL = Duration.ofMinutes(1);
     private static final Pattern VERSION = Pattern.compile("(\\d{1,4})\\.(\\d{1,4})(\\..*)?");
     /** The oldest supported server version, which is the last long-term support release before 2025. */
-    private static final int MAJOR = 9;
+    private static final int MIN_MAJOR_VERSION = 9;
 
-    private static final int MINOR = 9;
+    private static final int MIN_MINOR_VERSION = 9;
 
     private static final String SERVER_8 = "8.0.0.29455";
 
     private final Sonar sonar;
     private final Analysis analysis;
     private final Duration timeout;
-    private final Duration left;
+    private final Duration remaining;
     private final Consumer<String> log;
     private final SerialExecutor serial;
     private final Backoff backoff;
     private final CompletableFuture<GateReport> report = new CompletableFuture<>();
-    private Timer next;
-    private boolean asking;
-    private boolean news;
+    private Timer nextPoll;
+    private boolean polling;
+    private boolean webhookPending;
     /** The newest queued task seen for this branch or pull request, or empty if none was seen. */
-    private volatile String awaited = "";
+    private volatile String awaitedTask = "";
 
     private volatile String main = "";
-    private volatile String seen = "nothing is known yet";
+    private volatile String lastStatus = "nothing is known yet";
 
-    GateWait(Sonar sonar, Analysis analysis, Duration timeout, Duration left, Consumer<String> log) {
+    GateWait(Sonar sonar, Analysis analysis, Duration timeout, Duration remaining, Consumer<String> log) {
         this.sonar = sonar;
         this.analysis = analysis;
         this.timeout = timeout;
-        this.left = left;
+        this.remaining = remaining;
         this.log = log;
         this.serial = new SerialExecutor(sonar.scheduler(), report::completeExceptionally);
-        this.backoff = new Backoff(sonar.ids(), FIRST, LONGEST);
+        this.backoff = new Backoff(sonar.ids(), INITIAL_POLL_INTERVAL, MAX_POLL_INTERVAL);
     }
 
     /**
@@ -68,20 +68,20 @@ public final class GateWait {
      *     the wait
      */
     public CompletableFuture<GateReport> start() {
-        Timer end = sonar.scheduler().after(left, () -> serial.execute(this::tooLate));
-        Runnable deaf = sonar.deliveries().listen(analysis, () -> serial.execute(this::woken));
+        Timer end = sonar.scheduler().after(remaining, () -> serial.execute(this::onTimeout));
+        Runnable unsubscribe = sonar.deliveries().listen(analysis, () -> serial.execute(this::onWebhook));
         report.whenComplete((gate, failure) -> {
             end.cancel();
-            deaf.run();
-            serial.execute(this::nextNever);
+            unsubscribe.run();
+            serial.execute(this::cancelNextPoll);
         });
-        serial.execute(() -> ask(sonar.version().thenApply(this::known).thenCompose(known -> look())));
+        serial.execute(() -> track(sonar.version().thenApply(this::known).thenCompose(known -> poll())));
         return report;
     }
 
     /** Returns a human-readable status of the wait. */
     public String status() {
-        return "waits for the quality gate of " + analysis.words() + ": " + seen;
+        return "waits for the quality gate of " + analysis.describe() + ": " + lastStatus;
     }
 
     private Void known(String version) {
@@ -94,9 +94,10 @@ public final class GateWait {
         if (isCloud(version)) {
             return null;
         }
-        if (major < MAJOR || major == MAJOR && Integer.parseInt(numbers.group(2)) < MINOR) {
+        if (major < MIN_MAJOR_VERSION
+                || major == MIN_MAJOR_VERSION && Integer.parseInt(numbers.group(2)) < MIN_MINOR_VERSION) {
             throw new SonarException("SonarQube at " + sonar.url() + " has version " + version + ", which is too old: "
-                    + MAJOR + "." + MINOR + " or newer is needed");
+                    + MIN_MAJOR_VERSION + "." + MIN_MINOR_VERSION + " or newer is needed");
         }
         return null;
     }
@@ -106,73 +107,74 @@ public final class GateWait {
         return version.startsWith("8.0.") && !version.equals(SERVER_8);
     }
 
-    private void ask(CompletableFuture<Optional<GateReport>> question) {
-        asking = true;
-        news = false;
-        question.whenComplete((answer, failure) -> serial.execute(() -> {
-            asking = false;
+    private void track(CompletableFuture<Optional<GateReport>> request) {
+        polling = true;
+        webhookPending = false;
+        request.whenComplete((response, failure) -> serial.execute(() -> {
+            polling = false;
             if (!report.isDone()) {
-                came(answer, failure);
+                onResponse(response, failure);
             }
         }));
     }
 
-    private void came(Optional<GateReport> answer, Throwable failure) {
+    private void onResponse(Optional<GateReport> response, Throwable failure) {
         if (failure != null) {
             Throwable cause = Causes.of(failure);
             if (!(cause instanceof HttpFailure http && http.passing())) {
                 report.completeExceptionally(cause);
                 return;
             }
-            saw(cause.getMessage());
-        } else if (answer.isPresent()) {
-            report.complete(answer.get());
+            updateStatus(cause.getMessage());
+        } else if (response.isPresent()) {
+            report.complete(response.get());
             return;
         }
-        if (news) {
-            ask(look());
+        if (webhookPending) {
+            track(poll());
         } else {
-            next = sonar.scheduler().after(backoff.next(), () -> serial.execute(this::again));
+            nextPoll = sonar.scheduler().after(backoff.next(), () -> serial.execute(this::pollIfIdle));
         }
     }
 
-    private void again() {
-        if (!asking && !report.isDone()) {
-            ask(look());
+    private void pollIfIdle() {
+        if (!polling && !report.isDone()) {
+            track(poll());
         }
     }
 
-    private void woken() {
-        news = true;
-        nextNever();
-        again();
+    private void onWebhook() {
+        webhookPending = true;
+        cancelNextPoll();
+        pollIfIdle();
     }
 
-    private void nextNever() {
-        if (next != null) {
-            next.cancel();
+    private void cancelNextPoll() {
+        if (nextPoll != null) {
+            nextPoll.cancel();
         }
     }
 
-    private void tooLate() {
-        report.completeExceptionally(new SonarException("no quality gate of " + analysis.words() + " within "
-                + Durations.shown(timeout) + ": " + seen + "; look at the background tasks of SonarQube, or give more"
+    private void onTimeout() {
+        report.completeExceptionally(new SonarException("no quality gate of " + analysis.describe() + " within "
+                + Durations.shown(timeout) + ": " + lastStatus
+                + "; look at the background tasks of SonarQube, or give more"
                 + " 'timeout'"));
     }
 
-    private void saw(String now) {
-        if (!now.equals(seen)) {
-            seen = now;
-            log.accept("quality gate of " + analysis.words() + ": " + now);
+    private void updateStatus(String now) {
+        if (!now.equals(lastStatus)) {
+            lastStatus = now;
+            log.accept("quality gate of " + analysis.describe() + ": " + now);
         }
     }
 
     /** Polls the server once. The result is empty if the gate is not ready. */
-    private CompletableFuture<Optional<GateReport>> look() {
-        return analysis.task().isPresent() ? lookAtTask(analysis.task().get()) : lookAtProject();
+    private CompletableFuture<Optional<GateReport>> poll() {
+        return analysis.task().isPresent() ? pollTask(analysis.task().get()) : pollProject();
     }
 
-    private CompletableFuture<Optional<GateReport>> lookAtTask(String id) {
+    private CompletableFuture<Optional<GateReport>> pollTask(String id) {
         return known(sonar.task(id), "no task " + id + ": it was deleted, or it is another server's")
                 .thenCompose(task -> {
                     if (!analysis.project().isEmpty() && !analysis.project().equals(task.getComponentKey())) {
@@ -184,7 +186,7 @@ public final class GateWait {
     }
 
     private boolean ended(Ce.Task task) {
-        saw("task " + task.getId() + " is " + task.getStatus());
+        updateStatus("task " + task.getId() + " is " + task.getStatus());
         if (task.getStatus() == Ce.TaskStatus.FAILED || task.getStatus() == Ce.TaskStatus.CANCELED) {
             String how = task.getStatus() == Ce.TaskStatus.FAILED ? "failed" : "was cancelled";
             throw new SonarException("task " + task.getId() + " of SonarQube, which analyses " + task.getComponentKey()
@@ -200,31 +202,32 @@ public final class GateWait {
     }
 
     private CompletableFuture<Optional<GateReport>> gateOf(Ce.Task task) {
-        Analysis what = new Analysis(
+        Analysis analysed = new Analysis(
                 task.getComponentKey(),
                 Optional.of(task.getBranch()).filter(name -> !name.isEmpty() && !task.hasPullRequest()),
                 Optional.of(task.getPullRequest()).filter(key -> !key.isEmpty()),
                 Optional.of(task.getId()));
         Optional<String> id = Optional.of(task.getAnalysisId()).filter(text -> !text.isEmpty());
-        CompletableFuture<QualityGate> gate = id.map(sonar::gate).orElseGet(() -> sonar.gate(what));
-        return known(gate, "no analysis of " + what.words() + " any more")
-                .thenApply(found -> Optional.of(new GateReport(found, what, id, sonar.dashboard(what))));
+        CompletableFuture<QualityGate> gate = id.map(sonar::gate).orElseGet(() -> sonar.gate(analysed));
+        return known(gate, "no analysis of " + analysed.describe() + " any more")
+                .thenApply(found -> Optional.of(new GateReport(found, analysed, id, sonar.dashboard(analysed))));
     }
 
-    private CompletableFuture<Optional<GateReport>> lookAtProject() {
+    private CompletableFuture<Optional<GateReport>> pollProject() {
         String project = analysis.project();
-        String unknown = "no "
-                + (analysis.branch().isEmpty() && analysis.pullRequest().isEmpty() ? "project " : "") + analysis.words()
+        String notFoundMessage = "no "
+                + (analysis.branch().isEmpty() && analysis.pullRequest().isEmpty() ? "project " : "")
+                + analysis.describe()
                 + " that its account may see; check the names, and that it was analysed at least once";
-        return known(sonar.tasks(project), unknown)
+        return known(sonar.tasks(project), notFoundMessage)
                 .thenCompose(tasks -> main.isEmpty() && tasks.needsMain(analysis)
-                        ? known(sonar.mainBranch(project), unknown).thenCompose(name -> {
+                        ? known(sonar.mainBranch(project), notFoundMessage).thenCompose(name -> {
                             main = name;
-                            return newest(tasks);
+                            return isNewestFinished(tasks);
                         })
-                        : newest(tasks))
-                .thenCompose(over -> over
-                        ? known(sonar.gate(analysis), unknown)
+                        : isNewestFinished(tasks))
+                .thenCompose(finished -> finished
+                        ? known(sonar.gate(analysis), notFoundMessage)
                                 .thenApply(found -> Optional.of(
                                         new GateReport(found, analysis, Optional.empty(), sonar.dashboard(analysis))))
                         : CompletableFuture.completedFuture(Optional.empty()));
@@ -235,26 +238,27 @@ public final class GateWait {
      * would still return the gate of the previous one. The server lists only the last finished task, which may belong
      * to another branch. In that case, the task previously seen in the queue is fetched by ID.
      */
-    private CompletableFuture<Boolean> newest(ProjectTasks tasks) {
+    private CompletableFuture<Boolean> isNewestFinished(ProjectTasks tasks) {
         Optional<Ce.Task> queued = tasks.queued(analysis, main);
         if (queued.isPresent()) {
-            awaited = queued.get().getId();
+            awaitedTask = queued.get().getId();
             return CompletableFuture.completedFuture(ended(queued.get()));
         }
         Optional<Ce.Task> last = tasks.ended(analysis, main);
-        if (last.isPresent() || awaited.isEmpty()) {
+        if (last.isPresent() || awaitedTask.isEmpty()) {
             return CompletableFuture.completedFuture(last.map(this::ended).orElse(true));
         }
-        return known(sonar.task(awaited), "no task " + awaited + " any more; it was deleted")
+        return known(sonar.task(awaitedTask), "no task " + awaitedTask + " any more; it was deleted")
                 .thenApply(this::ended);
     }
 
     /** Replaces not-found and forbidden errors with more helpful messages. */
-    private static <T> CompletableFuture<T> known(CompletableFuture<T> answer, String unknown) {
-        return answer.exceptionally(failure -> {
+    private static <T> CompletableFuture<T> known(CompletableFuture<T> response, String notFoundMessage) {
+        return response.exceptionally(failure -> {
             Throwable cause = Causes.of(failure);
             if (cause instanceof HttpFailure http && http.reason() == Reason.NOT_FOUND) {
-                throw new SonarException("SonarQube knows " + unknown + " (it says: " + http.answer() + ")", http);
+                throw new SonarException(
+                        "SonarQube knows " + notFoundMessage + " (it says: " + http.answer() + ")", http);
             } else if (cause instanceof HttpFailure http && http.reason() == Reason.FORBIDDEN) {
                 throw new SonarException(
                         http.getMessage() + ": 'Browse' on the project, and 'Execute Analysis' to see its tasks", http);

@@ -22,8 +22,8 @@ public final class GateWebhooks {
     /** The header that carries the HMAC-SHA256 of the body, in hexadecimal. */
     public static final String SIGNATURE = "X-Sonar-Webhook-HMAC-SHA256";
 
-    private static final Duration LATEST = Duration.ofMinutes(15);
-    private static final int REMEMBERED = 10_000;
+    private static final Duration MAX_AGE = Duration.ofMinutes(15);
+    private static final int MAX_SEEN_DELIVERIES = 10_000;
 
     private final Scheduler scheduler;
     private final List<Listener> listeners = new ArrayList<>();
@@ -45,11 +45,11 @@ public final class GateWebhooks {
         CLOSED(404, "no secret of SonarQube's webhook is configured here");
 
         private final int status;
-        private final String words;
+        private final String message;
 
-        Receipt(int status, String words) {
+        Receipt(int status, String message) {
             this.status = status;
-            this.words = words;
+            this.message = message;
         }
 
         /** The HTTP status of the response. */
@@ -58,8 +58,8 @@ public final class GateWebhooks {
         }
 
         /** The one-line body of the response. */
-        public String words() {
-            return words;
+        public String describe() {
+            return message;
         }
     }
 
@@ -99,32 +99,32 @@ public final class GateWebhooks {
         if (secret.isEmpty()) {
             return Receipt.CLOSED;
         }
-        byte[] right = Hashes.hmac(secret, body);
-        if (!MessageDigest.isEqual(right, bytes(signature))) {
+        byte[] expected = Hashes.hmac(secret, body);
+        if (!MessageDigest.isEqual(expected, bytes(signature))) {
             return Receipt.FORGED;
         }
         return GateDelivery.read(body)
-                .map(delivery -> taken(delivery, HexFormat.of().formatHex(right)))
+                .map(delivery -> accept(delivery, HexFormat.of().formatHex(expected)))
                 .orElse(Receipt.STRANGE);
     }
 
-    private Receipt taken(GateDelivery delivery, String mark) {
+    private Receipt accept(GateDelivery delivery, String signatureHex) {
         Instant now = scheduler.now();
         // Skip the age check for an analysis. Its timestamp precedes the scan and the time in the queue, and can be set
         // to any date.
         if (delivery.task().isEmpty()
-                && Duration.between(delivery.at(), now).abs().compareTo(LATEST) > 0) {
+                && Duration.between(delivery.at(), now).abs().compareTo(MAX_AGE) > 0) {
             return Receipt.LATE;
         }
         List<Listener> woken;
         synchronized (this) {
-            if (seen.putIfAbsent(mark, now) != null) {
+            if (seen.putIfAbsent(signatureHex, now) != null) {
                 return Receipt.REPLAYED;
             }
             // Old entries can expire, because a replay only causes an extra poll. The size limit protects against a
             // flood of correctly signed deliveries.
-            seen.values().removeIf(at -> Duration.between(at, now).compareTo(LATEST.multipliedBy(2)) > 0);
-            if (seen.size() > REMEMBERED) {
+            seen.values().removeIf(at -> Duration.between(at, now).compareTo(MAX_AGE.multipliedBy(2)) > 0);
+            if (seen.size() > MAX_SEEN_DELIVERIES) {
                 seen.remove(seen.keySet().iterator().next());
             }
             woken = listeners.stream()
@@ -136,7 +136,7 @@ public final class GateWebhooks {
     }
 
     /** Returns the number of registered listeners. */
-    synchronized int listening() {
+    synchronized int listenerCount() {
         return listeners.size();
     }
 

@@ -42,8 +42,8 @@ public record QualityGate(Status status, List<Condition> conditions) {
     public record Condition(String metric, Status status, String comparator, String actual, String threshold) {
 
         /** Returns a description such as {@code new_coverage is 61.5, less than 80}. */
-        public String words() {
-            String how =
+        public String describe() {
+            String comparison =
                     switch (comparator) {
                         case "LT" -> "less than ";
                         case "GT" -> "greater than ";
@@ -51,7 +51,7 @@ public record QualityGate(Status status, List<Condition> conditions) {
                         case "NE" -> "not ";
                         default -> comparator + " ";
                     };
-            return metric + " is " + (actual.isEmpty() ? "not known" : actual) + ", " + how + threshold;
+            return metric + " is " + (actual.isEmpty() ? "not known" : actual) + ", " + comparison + threshold;
         }
     }
 }

@@ -20,21 +20,23 @@ public record ReportTask(String task, Optional<String> project, Optional<String>
      * @throws SonarException if it has no task ID
      */
     public static ReportTask of(String file, String text) {
-        Properties lines = new Properties();
+        Properties properties = new Properties();
         try {
-            lines.load(new StringReader(text));
+            properties.load(new StringReader(text));
         } catch (IOException | IllegalArgumentException e) {
             throw new SonarException(file + " is no report of a scanner: " + e.getMessage(), e);
         }
         return new ReportTask(
-                given(lines, "ceTaskId")
+                given(properties, "ceTaskId")
                         .orElseThrow(() -> new SonarException(file + " names no task (ceTaskId): it is not what a"
                                 + " scanner leaves behind when it has sent a report to a server")),
-                given(lines, "projectKey"),
-                given(lines, "serverUrl"));
+                given(properties, "projectKey"),
+                given(properties, "serverUrl"));
     }
 
-    private static Optional<String> given(Properties lines, String key) {
-        return Optional.ofNullable(lines.getProperty(key)).map(String::strip).filter(value -> !value.isEmpty());
+    private static Optional<String> given(Properties properties, String key) {
+        return Optional.ofNullable(properties.getProperty(key))
+                .map(String::strip)
+                .filter(value -> !value.isEmpty());
     }
 }

@@ -49,20 +49,21 @@ public final class Sonar {
 
     private final String url;
     private final HttpCaller caller;
-    private final Supplier<ServiceLogin> login;
+    private final Supplier<ServiceLogin> credentials;
     private final GateWebhooks deliveries;
     private final Ids ids;
 
     /**
      * @param url an http or https URL; a trailing slash is ignored
-     * @param login supplies the credentials for each request; must not block for long
+     * @param credentials supplies the credentials for each request; must not block for long
      * @param deliveries the receiver of this server's webhooks
      * @param ids the source of randomness for polling delays
      */
-    public Sonar(String url, Supplier<ServiceLogin> login, RetryingClient client, GateWebhooks deliveries, Ids ids) {
+    public Sonar(
+            String url, Supplier<ServiceLogin> credentials, RetryingClient client, GateWebhooks deliveries, Ids ids) {
         this.url = url.replaceFirst("/+$", "");
         this.caller = new HttpCaller("SonarQube", client);
-        this.login = login;
+        this.credentials = credentials;
         this.deliveries = deliveries;
         this.ids = ids;
     }
@@ -71,11 +72,11 @@ public final class Sonar {
      * Creates a wait for the quality gate of an analysis.
      *
      * @param timeout the total timeout, used only in messages
-     * @param left the remaining time, counted from the start of the wait; must be positive
+     * @param remaining the remaining time, counted from the start of the wait; must be positive
      * @param log receives status messages
      */
-    public GateWait wait(Analysis analysis, Duration timeout, Duration left, Consumer<String> log) {
-        return new GateWait(this, analysis, timeout, left, log);
+    public GateWait wait(Analysis analysis, Duration timeout, Duration remaining, Consumer<String> log) {
+        return new GateWait(this, analysis, timeout, remaining, log);
     }
 
     String url() {
@@ -96,13 +97,13 @@ public final class Sonar {
 
     /** Returns the server version, such as {@code 9.9.8.100196} or {@code 2025.1.0.102418}. */
     CompletableFuture<String> version() {
-        return ask("read its version", connector -> new ServerService(connector).version())
+        return send("read its version", connector -> new ServerService(connector).version())
                 .thenApply(String::strip);
     }
 
     /** Reads a Compute Engine task. */
     CompletableFuture<Ce.Task> task(String id) {
-        return ask("read task " + id, connector -> new CeService(connector).task(new TaskRequest().setId(id)))
+        return send("read task " + id, connector -> new CeService(connector).task(new TaskRequest().setId(id)))
                 .thenApply(Ce.TaskResponse::getTask);
     }
 
@@ -123,13 +124,13 @@ public final class Sonar {
     }
 
     CompletableFuture<ProjectTasks> tasks(String project) {
-        return ask("read the tasks of project " + project, connector -> new CeService(connector)
+        return send("read the tasks of project " + project, connector -> new CeService(connector)
                         .component(new ComponentRequest().setComponent(project)))
                 .thenApply(ProjectTasks::of);
     }
 
     CompletableFuture<String> mainBranch(String project) {
-        return ask("read the branches of project " + project, connector -> new ProjectBranchesService(connector)
+        return send("read the branches of project " + project, connector -> new ProjectBranchesService(connector)
                         .list(new ListRequest().setProject(project)))
                 .thenApply(all -> all.getBranchesList().stream()
                         .filter(ProjectBranches.Branch::getIsMain)
@@ -146,15 +147,15 @@ public final class Sonar {
     /** Reads the gate of the latest analysis of a project, branch or pull request. */
     CompletableFuture<QualityGate> gate(Analysis analysis) {
         return gate(
-                "read the gate of " + analysis.words(),
+                "read the gate of " + analysis.describe(),
                 new ProjectStatusRequest()
                         .setProjectKey(analysis.project())
                         .setBranch(analysis.branch().orElse(null))
                         .setPullRequest(analysis.pullRequest().orElse(null)));
     }
 
-    private CompletableFuture<QualityGate> gate(String doing, ProjectStatusRequest request) {
-        return ask(doing, connector -> new QualitygatesService(connector).projectStatus(request))
+    private CompletableFuture<QualityGate> gate(String operation, ProjectStatusRequest request) {
+        return send(operation, connector -> new QualitygatesService(connector).projectStatus(request))
                 .thenApply(Sonar::gate);
     }
 
@@ -174,30 +175,31 @@ public final class Sonar {
                         .toList());
     }
 
-    private <T> CompletableFuture<T> ask(String doing, Function<WsConnector, T> call) {
+    private <T> CompletableFuture<T> send(String operation, Function<WsConnector, T> call) {
         SonarRequest<T> exchange = new SonarRequest<>(url, call);
-        WsRequest asked = exchange.request();
-        HttpRequest.Builder request = HttpRequest.newBuilder(uri(asked)).header("Accept", asked.getMediaType());
+        WsRequest wsRequest = exchange.request();
+        HttpRequest.Builder request = HttpRequest.newBuilder(uri(wsRequest)).header("Accept", wsRequest.getMediaType());
         try {
-            asUser(login.get()).header().ifPresent(value -> request.header("Authorization", value));
+            asBasicAuth(credentials.get()).header().ifPresent(value -> request.header("Authorization", value));
         } catch (IllegalStateException e) {
             return CompletableFuture.failedFuture(
-                    new HttpFailure(caller.system(), doing, Reason.UNAUTHORIZED, 0, e.getMessage(), ""));
+                    new HttpFailure(caller.system(), operation, Reason.UNAUTHORIZED, 0, e.getMessage(), ""));
         }
-        return caller.send(doing, request.build()).thenApply(exchange::answer);
+        return caller.send(operation, request.build()).thenApply(exchange::parse);
     }
 
-    private static ServiceLogin asUser(ServiceLogin given) {
+    private static ServiceLogin asBasicAuth(ServiceLogin given) {
         return given instanceof ServiceLogin.Bearer token ? new ServiceLogin.Basic(token.token(), "") : given;
     }
 
-    private URI uri(WsRequest asked) {
-        String query = asked.getParameters().getKeys().stream()
+    private URI uri(WsRequest wsRequest) {
+        String query = wsRequest.getParameters().getKeys().stream()
                 .sorted()
-                .flatMap(key -> asked.getParameters().getValues(key).stream().map(value -> Map.entry(key, value)))
+                .flatMap(
+                        key -> wsRequest.getParameters().getValues(key).stream().map(value -> Map.entry(key, value)))
                 .map(pair -> encoded(pair.getKey()) + "=" + encoded(pair.getValue()))
                 .collect(Collectors.joining("&"));
-        return URI.create(url + "/" + asked.getPath() + (query.isEmpty() ? "" : "?" + query));
+        return URI.create(url + "/" + wsRequest.getPath() + (query.isEmpty() ? "" : "?" + query));
     }
 
     /** Returns the URL of the dashboard page for an analysis. */

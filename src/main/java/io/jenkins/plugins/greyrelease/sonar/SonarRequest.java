@@ -26,19 +26,19 @@ record SonarRequest<T>(String url, Function<WsConnector, T> call) {
     /** Captures the request that the client would send. */
     WsRequest request() {
         try {
-            call.apply(new Connector(url, SonarRequest::carriedOut));
+            call.apply(new Connector(url, SonarRequest::capture));
         } catch (Sent sent) {
             return sent.request;
         }
         throw new IllegalStateException("SonarQube's client sent nothing");
     }
 
-    private static WsResponse carriedOut(WsRequest request) {
+    private static WsResponse capture(WsRequest request) {
         throw new Sent(request);
     }
 
     /** Parses a response with the client. */
-    T answer(HttpAnswer reply) {
+    T parse(HttpAnswer reply) {
         try {
             return call.apply(new Connector(url, request -> new Response(reply)));
         } catch (RuntimeException e) {

@@ -22,22 +22,22 @@ import java.util.regex.Pattern;
  */
 public final class Argument {
     private static final Pattern AMOUNT = Pattern.compile("\\d{1,6}|\\d{1,3}%");
-    private static final int MOST_BATCHES = 100;
+    private static final int MAX_BATCHES = 100;
 
     private final String name;
     private final Object value;
     private final Problems problems;
-    private final Problems last;
+    private final Problems deferredProblems;
 
-    Argument(String name, Object value, Problems problems, Problems last) {
+    Argument(String name, Object value, Problems problems, Problems deferredProblems) {
         this.name = name;
         this.value = value;
         this.problems = problems;
-        this.last = last;
+        this.deferredProblems = deferredProblems;
     }
 
     Argument withValue(Object other) {
-        return new Argument(name, other, problems, last);
+        return new Argument(name, other, problems, deferredProblems);
     }
 
     /** Null if the argument was not given. */
@@ -57,7 +57,7 @@ public final class Argument {
     }
 
     void badLast(String allowed) {
-        last.bad(name, value, allowed);
+        deferredProblems.bad(name, value, allowed);
     }
 
     private <V> Optional<V> rejected(String allowed) {
@@ -76,11 +76,11 @@ public final class Argument {
 
     /** Parses a list of strings. A single string counts as a list of one. */
     public List<String> texts() {
-        if (!(value instanceof Collection<?> many)) {
+        if (!(value instanceof Collection<?> items)) {
             return text().stream().toList();
         }
         List<String> texts = new ArrayList<>();
-        for (Object each : many) {
+        for (Object each : items) {
             if (each instanceof CharSequence text && !text.toString().isBlank()) {
                 texts.add(text.toString().strip());
             } else {
@@ -88,28 +88,28 @@ public final class Argument {
                         + " is none");
             }
         }
-        if (many.isEmpty()) {
+        if (items.isEmpty()) {
             bad("is empty; name at least one, or leave it out");
         }
         return texts;
     }
 
-    Optional<Integer> integer(int least, int most) {
+    Optional<Integer> integer(int min, int max) {
         Optional<Integer> number = stripped()
                 .filter(digits -> isTextOrWhole() && digits.matches("-?\\d{1,9}"))
                 .map(Integer::valueOf)
-                .filter(each -> each >= least && each <= most);
+                .filter(each -> each >= min && each <= max);
         return number.isPresent() || !isGiven()
                 ? number
-                : rejected("must be a whole number from " + least + " to " + most);
+                : rejected("must be a whole number from " + min + " to " + max);
     }
 
-    Optional<Double> decimal(double least, double most) {
+    Optional<Double> decimal(double min, double max) {
         Optional<Double> number = stripped()
                 .filter(text -> text.matches("\\d{1,9}(\\.\\d{1,9})?"))
                 .map(Double::valueOf)
-                .filter(each -> each >= least && each <= most);
-        return number.isPresent() || !isGiven() ? number : rejected("must be a number from " + least + " to " + most);
+                .filter(each -> each >= min && each <= max);
+        return number.isPresent() || !isGiven() ? number : rejected("must be a number from " + min + " to " + max);
     }
 
     Optional<LabelSelector> selector() {
@@ -145,21 +145,21 @@ public final class Argument {
 
     /** Parses the name of an enum constant, ignoring case. */
     public <E extends Enum<E>> Optional<E> choice(List<E> allowed) {
-        List<String> words = words(allowed);
+        List<String> names = lowerCaseNames(allowed);
         return text().flatMap(text -> allowed.stream()
                 .filter(each -> each.name().equalsIgnoreCase(text))
                 .findFirst()
-                .or(() -> rejected("must be '" + String.join("' or '", words) + "'" + ProcessNames.hint(text, words))));
+                .or(() -> rejected("must be '" + String.join("' or '", names) + "'" + ProcessNames.hint(text, names))));
     }
 
     /** Parses a list of enum constant names, ignoring case. A single name counts as a list of one. */
     public <E extends Enum<E>> List<E> choices(List<E> allowed) {
-        List<String> words = words(allowed);
+        List<String> names = lowerCaseNames(allowed);
         List<E> chosen = new ArrayList<>();
         for (String text : texts()) {
-            int index = words.indexOf(text.toLowerCase(Locale.ROOT));
+            int index = names.indexOf(text.toLowerCase(Locale.ROOT));
             if (index < 0) {
-                bad("'" + text + "' is none of " + String.join(", ", words) + ProcessNames.hint(text, words));
+                bad("'" + text + "' is none of " + String.join(", ", names) + ProcessNames.hint(text, names));
             } else {
                 chosen.add(allowed.get(index));
             }
@@ -167,7 +167,7 @@ public final class Argument {
         return chosen;
     }
 
-    static List<String> words(List<? extends Enum<?>> constants) {
+    static List<String> lowerCaseNames(List<? extends Enum<?>> constants) {
         return constants.stream()
                 .map(each -> each.name().toLowerCase(Locale.ROOT))
                 .toList();
@@ -178,19 +178,19 @@ public final class Argument {
         if (!isGiven()) {
             return Optional.empty();
         }
-        Collection<?> many = value instanceof Collection<?> list
+        Collection<?> items = value instanceof Collection<?> list
                 ? list
                 : Arrays.asList(value.toString().split(",", -1));
         List<BatchSize> sizes = new ArrayList<>();
-        for (Object each : many) {
+        for (Object each : items) {
             try {
                 sizes.add(BatchSize.parse(each));
             } catch (IllegalArgumentException e) {
                 bad(e.getMessage());
             }
         }
-        if (many.isEmpty() || many.size() > MOST_BATCHES) {
-            bad("must be a list of 1 to " + MOST_BATCHES + " sizes, such as [1, '25%', 'rest']");
+        if (items.isEmpty() || items.size() > MAX_BATCHES) {
+            bad("must be a list of 1 to " + MAX_BATCHES + " sizes, such as [1, '25%', 'rest']");
         }
         if (sizes.indexOf(new BatchSize.Rest()) >= 0 && sizes.indexOf(new BatchSize.Rest()) < sizes.size() - 1) {
             bad("'rest' must be the last batch: nothing is left after it");

@@ -22,7 +22,7 @@ public final class ArgumentReader {
     private final StepSpec spec;
     private final Map<String, Object> given = new HashMap<>();
     private final Problems problems = new Problems();
-    private final Problems last = new Problems();
+    private final Problems deferredProblems = new Problems();
 
     /** Records problems for unknown names, missing arguments and values that are not plain data. */
     public ArgumentReader(StepSpec spec, Map<String, Object> given) {
@@ -31,11 +31,11 @@ public final class ArgumentReader {
         given.keySet().stream().filter(n -> !spec.names().contains(n)).forEach(this::unknown);
         spec.parameters().stream()
                 .filter(p -> p.isRequired() && !has(p))
-                .forEach(p -> problem(p, "is missing; " + p.type().words() + " is needed"));
-        spec.names().forEach(this::refuse);
+                .forEach(p -> problem(p, "is missing; " + p.type().describe() + " is needed"));
+        spec.names().forEach(this::rejectIfUnusable);
     }
 
-    private void refuse(String name) {
+    private void rejectIfUnusable(String name) {
         if (given.get(name) instanceof PipelineValues.Refused refused) {
             problems.bad(name, null, refused.problem());
             given.remove(name);
@@ -51,7 +51,7 @@ public final class ArgumentReader {
     }
 
     private Argument argument(Parameter<?> parameter) {
-        return new Argument(parameter.name(), value(parameter), problems, last);
+        return new Argument(parameter.name(), value(parameter), problems, deferredProblems);
     }
 
     /** The parsed argument, or its default; empty if there is neither. Collects the argument's problems. */
@@ -113,7 +113,7 @@ public final class ArgumentReader {
      * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with all problems
      */
     public void end() {
-        problems.addAll(last);
+        problems.addAll(deferredProblems);
         problems.throwIfAny(spec.name());
     }
 }

@@ -16,13 +16,13 @@ public final class ClusterChoice {
     /**
      * Returns the requested clusters or, if none are requested, all clusters that run the app.
      *
-     * @param wanted cluster names or {@code label:value} selectors
+     * @param requested cluster names or {@code label:value} selectors
      * @return a future that fails with a {@link RefusedException} if no cluster runs the app
      */
     public static CompletableFuture<List<FleetMember>> running(
-            Fleet fleet, List<String> wanted, String namespace, String app) {
-        List<FleetMember> selected = fleet.select(wanted);
-        if (!wanted.isEmpty()) {
+            Fleet fleet, List<String> requested, String namespace, String app) {
+        List<FleetMember> selected = fleet.select(requested);
+        if (!requested.isEmpty()) {
             return CompletableFuture.completedFuture(selected);
         }
         CompletableFuture<List<FleetMember>> members = CompletableFuture.completedFuture(new ArrayList<>());
@@ -40,9 +40,9 @@ public final class ClusterChoice {
             }
             if (list.stream().allMatch(member -> fleet.hidden().contains(member.name()))) {
                 throw new UnknownAppException("no cluster of the fleet runs deployment/" + app + " in namespace "
-                        + namespace + "; check both names. The fleet has " + fleet.shown());
+                        + namespace + "; check both names. The fleet has " + fleet.visibleNames());
             }
-            return allKnown(fleet, list);
+            return requireVisible(fleet, list);
         });
     }
 
@@ -51,14 +51,14 @@ public final class ClusterChoice {
      *
      * @throws RefusedException otherwise, listing the clusters that the run may use
      */
-    private static List<FleetMember> allKnown(Fleet fleet, List<FleetMember> members) {
-        List<String> known = members.stream()
+    private static List<FleetMember> requireVisible(Fleet fleet, List<FleetMember> members) {
+        List<String> visible = members.stream()
                 .map(FleetMember::name)
                 .filter(name -> !fleet.hidden().contains(name))
                 .toList();
-        if (known.size() < members.size()) {
+        if (visible.size() < members.size()) {
             throw new RefusedException("'clusters' is not set, so this step would also use clusters that the folders"
-                    + " above this job do not allow. Set 'clusters' to one or more of: " + String.join(", ", known));
+                    + " above this job do not allow. Set 'clusters' to one or more of: " + String.join(", ", visible));
         }
         return List.copyOf(members);
     }
@@ -68,9 +68,9 @@ public final class ClusterChoice {
      *
      * @throws RefusedException if a requested cluster does not allow the namespace, or no cluster does
      */
-    public static List<FleetMember> open(Fleet fleet, List<String> wanted, String namespace) {
-        List<FleetMember> selected = fleet.select(wanted);
-        if (!wanted.isEmpty()) {
+    public static List<FleetMember> open(Fleet fleet, List<String> requested, String namespace) {
+        List<FleetMember> selected = fleet.select(requested);
+        if (!requested.isEmpty()) {
             return allowing(selected, namespace);
         }
         List<FleetMember> open =
@@ -79,10 +79,10 @@ public final class ClusterChoice {
             throw new RefusedException(
                     selected.isEmpty()
                             ? ClusterSelection.NO_CLUSTERS
-                            : "namespace " + namespace + " is open in no cluster of the fleet " + fleet.shown()
+                            : "namespace " + namespace + " is open in no cluster of the fleet " + fleet.visibleNames()
                                     + "; add it to their 'namespaces'");
         }
-        return allKnown(fleet, open);
+        return requireVisible(fleet, open);
     }
 
     /**

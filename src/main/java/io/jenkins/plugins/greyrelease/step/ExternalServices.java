@@ -32,5 +32,6 @@ public record ExternalServices(
     }
 
     /** The location of the service configuration, for use in error messages. */
-    public static final String WHERE = "in Jenkins: Manage Jenkins, System, Grey Release; for grey: fleet.yaml";
+    public static final String CONFIG_LOCATION =
+            "in Jenkins: Manage Jenkins, System, Grey Release; for grey: fleet.yaml";
 }

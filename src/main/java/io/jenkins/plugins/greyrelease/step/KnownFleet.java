@@ -15,17 +15,17 @@ public final class KnownFleet {
     /**
      * Hides the clusters that a run may not use.
      *
-     * @param wanted the clusters that the run requests; the rules reject forbidden ones by name later
+     * @param requested the clusters that the run requests; the rules reject forbidden ones by name later
      * @param problems returns the reasons why the run may not use the given clusters, or an empty list if it may
      * @throws RefusedException if the run requests no cluster and may use none; thrown before any cluster is called
      */
-    public static Fleet of(Fleet fleet, List<String> wanted, Function<List<String>, List<String>> problems) {
+    public static Fleet of(Fleet fleet, List<String> requested, Function<List<String>, List<String>> problems) {
         if (fleet.members().isEmpty() || problems.apply(fleet.names()).isEmpty()) {
             return fleet;
         }
         TreeSet<String> hidden = new TreeSet<>(fleet.names());
         hidden.removeIf(name -> problems.apply(List.of(name)).isEmpty());
-        if (wanted.isEmpty() && hidden.size() == fleet.members().size()) {
+        if (requested.isEmpty() && hidden.size() == fleet.members().size()) {
             throw new RefusedException(String.join("\n", problems.apply(List.of(ANY))));
         }
         return fleet.hiding(hidden);

@@ -11,16 +11,16 @@ import java.util.function.Consumer;
  * <p>Not thread-safe.
  */
 public final class NotificationState {
-    private final TreeMap<String, String> open;
-    private final Consumer<Map<String, String>> kept;
+    private final TreeMap<String, String> ongoing;
+    private final Consumer<Map<String, String>> onChange;
 
     /**
-     * @param open the start time of each ongoing state, as stored by the previous process
-     * @param kept called with all states whenever they change
+     * @param ongoing the start time of each ongoing state, as stored by the previous process
+     * @param onChange called with all states whenever they change
      */
-    public NotificationState(Map<String, String> open, Consumer<Map<String, String>> kept) {
-        this.open = new TreeMap<>(open);
-        this.kept = kept;
+    public NotificationState(Map<String, String> ongoing, Consumer<Map<String, String>> onChange) {
+        this.ongoing = new TreeMap<>(ongoing);
+        this.onChange = onChange;
     }
 
     /** Creates an instance that is not persisted. */
@@ -30,17 +30,17 @@ public final class NotificationState {
 
     /** Returns when a state started. A new state is recorded as starting at {@code now}. */
     public String since(String state, String now) {
-        String before = open.putIfAbsent(state, now);
+        String before = ongoing.putIfAbsent(state, now);
         if (before == null) {
-            kept.accept(new TreeMap<>(open));
+            onChange.accept(new TreeMap<>(ongoing));
         }
         return before == null ? now : before;
     }
 
     /** Ends all states whose names start with the given prefix. */
-    public void over(String states) {
-        if (open.keySet().removeIf(state -> state.startsWith(states))) {
-            kept.accept(new TreeMap<>(open));
+    public void endAll(String prefix) {
+        if (ongoing.keySet().removeIf(state -> state.startsWith(prefix))) {
+            onChange.accept(new TreeMap<>(ongoing));
         }
     }
 }

@@ -60,12 +60,12 @@ public record Parameter<V>(
         return of(name, label, Type.TEXTS, List.of(), argument -> Optional.of(argument.texts()));
     }
 
-    public static Parameter<Integer> integer(String name, String label, int least, int most) {
-        return of(name, label, Type.INTEGER, least, argument -> argument.integer(least, most));
+    public static Parameter<Integer> integer(String name, String label, int min, int max) {
+        return of(name, label, Type.INTEGER, min, argument -> argument.integer(min, max));
     }
 
-    public static Parameter<Double> decimal(String name, String label, double least, double most) {
-        return of(name, label, Type.TEXT, least, argument -> argument.decimal(least, most));
+    public static Parameter<Double> decimal(String name, String label, double min, double max) {
+        return of(name, label, Type.TEXT, min, argument -> argument.decimal(min, max));
     }
 
     /** True or false; false by default. */
@@ -98,7 +98,7 @@ public record Parameter<V>(
 
     /** One of these constants, in any letter case. The first is the default. */
     public static <E extends Enum<E>> Parameter<E> choice(String name, String label, List<E> allowed) {
-        List<String> words = Argument.words(allowed);
+        List<String> words = Argument.lowerCaseNames(allowed);
         Absent<E> absent = new Absent<>(false, words.get(0), Optional.of(words.get(0)), Optional.empty());
         return new Parameter<>(name, label, "", Type.TEXT, words, absent, argument -> argument.choice(allowed));
     }
@@ -171,7 +171,7 @@ public record Parameter<V>(
     }
 
     /** The default as help and forms show it; empty if there is nothing to show. */
-    public String otherwise() {
+    public String defaultDescription() {
         return absent.description();
     }
 
@@ -180,7 +180,7 @@ public record Parameter<V>(
         if (isRequired()) {
             return help + " Needed, here or as a default of the job.";
         }
-        return otherwise().isEmpty() ? help : help + " If it is not given: " + otherwise() + ".";
+        return defaultDescription().isEmpty() ? help : help + " If it is not given: " + defaultDescription() + ".";
     }
 
     /** The parsed argument, or the default if the argument is absent or unusable. */

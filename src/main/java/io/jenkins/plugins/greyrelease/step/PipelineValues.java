@@ -13,10 +13,10 @@ import java.util.Map;
  * references, outside the Pipeline sandbox. Not thread-safe; use one instance for each argument.
  */
 public final class PipelineValues {
-    private static final int MOST = 1_000_000;
-    private static final int DEEPEST = 100;
+    private static final int MAX_SIZE = 1_000_000;
+    private static final int MAX_DEPTH = 100;
 
-    private int left = MOST;
+    private int remaining = MAX_SIZE;
 
     private PipelineValues() {}
 
@@ -38,9 +38,9 @@ public final class PipelineValues {
 
     private Object copy(Object value, String where, int depth) {
         count(1);
-        if (depth > DEEPEST) {
+        if (depth > MAX_DEPTH) {
             throw new IllegalArgumentException(
-                    "lists and maps may be at most " + DEEPEST + " deep; does one hold itself?");
+                    "lists and maps may be at most " + MAX_DEPTH + " deep; does one hold itself?");
         }
         if (value instanceof CharSequence || value instanceof Enum<?>) {
             String text = value.toString();
@@ -62,7 +62,7 @@ public final class PipelineValues {
             }
             return copy;
         }
-        if (value == null || value instanceof Refused || isOfJava(value)) {
+        if (value == null || value instanceof Refused || isJdkValue(value)) {
             return value;
         }
         throw new IllegalArgumentException(where + "is of " + value.getClass().getName()
@@ -72,16 +72,16 @@ public final class PipelineValues {
     /**
      * A Pipeline cannot define classes in these packages, and comparable values have no references to other objects.
      */
-    private static boolean isOfJava(Object value) {
+    private static boolean isJdkValue(Object value) {
         return value.getClass().getName().startsWith("java.")
                 && (value instanceof Comparable<?> || value instanceof Number);
     }
 
     private void count(int more) {
-        left -= more;
-        if (left < 0) {
+        remaining -= more;
+        if (remaining < 0) {
             throw new IllegalArgumentException(
-                    "is too big: at most " + MOST + " characters and values together are taken; give less");
+                    "is too big: at most " + MAX_SIZE + " characters and values together are taken; give less");
         }
     }
 }

@@ -25,21 +25,21 @@ public final class ProposedRelease {
     /**
      * Builds the {@code canaryBatch} arguments that perform the release.
      *
-     * @param own the arguments of the proposing step; those that {@code canaryBatch} also has are passed on
+     * @param reader the arguments of the proposing step; those that {@code canaryBatch} also has are passed on
      * @param app {@code cart}, or {@code shop/cart} for an app in another namespace
      * @param patch the patch for the app's manifest
      */
-    public static Map<String, Object> of(ArgumentReader own, String app, Map<String, Object> patch) {
+    public static Map<String, Object> of(ArgumentReader reader, String app, Map<String, Object> patch) {
         int slash = app.indexOf('/');
         Map<String, Object> arguments = new LinkedHashMap<>();
         arguments.put(APP.name(), app.substring(slash + 1));
-        arguments.put(NAMESPACE.name(), slash > 0 ? app.substring(0, slash) : own.get(CommonParameters.NAMESPACE));
-        if (own.has(CLUSTERS)) {
-            arguments.put(CLUSTERS.name(), own.value(CLUSTERS));
+        arguments.put(NAMESPACE.name(), slash > 0 ? app.substring(0, slash) : reader.get(CommonParameters.NAMESPACE));
+        if (reader.has(CLUSTERS)) {
+            arguments.put(CLUSTERS.name(), reader.value(CLUSTERS));
         }
-        arguments.put(BATCHES.name(), own.has(BATCHES) ? own.value(BATCHES) : new ArrayList<>(DEFAULT_BATCHES));
-        if (own.has(FAIL_ON_UNSTABLE)) {
-            arguments.put(FAIL_ON_UNSTABLE.name(), own.value(FAIL_ON_UNSTABLE));
+        arguments.put(BATCHES.name(), reader.has(BATCHES) ? reader.value(BATCHES) : new ArrayList<>(DEFAULT_BATCHES));
+        if (reader.has(FAIL_ON_UNSTABLE)) {
+            arguments.put(FAIL_ON_UNSTABLE.name(), reader.value(FAIL_ON_UNSTABLE));
         }
         arguments.put("patch", patch);
         return arguments;

@@ -13,10 +13,10 @@ import java.util.function.Consumer;
  */
 public final class RegistryTroubles {
     /** A failure that recurs after this interval is logged again. */
-    private static final Duration OVER = Duration.ofMinutes(5);
+    private static final Duration QUIET_PERIOD = Duration.ofMinutes(5);
 
     private final Consumer<String> log;
-    private final Map<String, Duration> last = new HashMap<>();
+    private final Map<String, Duration> lastSeen = new HashMap<>();
 
     /** @param log receives log lines on any thread */
     public RegistryTroubles(Consumer<String> log) {
@@ -25,16 +25,16 @@ public final class RegistryTroubles {
 
     /** Returns the registries with logging of their failures enabled. */
     public Registries of(Registries registries, Scheduler scheduler) {
-        return registries.telling((name, why) -> heard(name, why, scheduler.elapsed()));
+        return registries.withRetryListener((name, reason) -> onFailure(name, reason, scheduler.elapsed()));
     }
 
-    private void heard(String registry, String why, Duration now) {
-        String line = "registry " + registry + " does not do what it is asked: " + why + "; it is asked again";
+    private void onFailure(String registry, String reason, Duration now) {
+        String line = "registry " + registry + " does not do what it is asked: " + reason + "; it is asked again";
         Duration before;
-        synchronized (last) {
-            before = last.put(line, now);
+        synchronized (lastSeen) {
+            before = lastSeen.put(line, now);
         }
-        if (before == null || now.minus(before).compareTo(OVER) > 0) {
+        if (before == null || now.minus(before).compareTo(QUIET_PERIOD) > 0) {
             log.accept(line);
         }
     }

@@ -26,15 +26,15 @@ public record RunNotifier(NotificationSender sender, Tickets tickets, Commits co
     }
 
     @Override
-    public void hear(Notice notice) {
-        sender.hear(notice);
-        followers().forEach(each -> each.hear(notice));
+    public void onNotice(Notice notice) {
+        sender.onNotice(notice);
+        followers().forEach(each -> each.onNotice(notice));
     }
 
     /** A run has ended; see {@link RunFollowers#ended}. */
-    public CompletableFuture<Void> ended(String run, boolean success, String how) {
+    public CompletableFuture<Void> ended(String run, boolean success, String result) {
         return CompletableFuture.allOf(
-                followers().map(each -> each.ended(run, success, how)).toArray(CompletableFuture<?>[]::new));
+                followers().map(each -> each.ended(run, success, result)).toArray(CompletableFuture<?>[]::new));
     }
 
     /** A job was renamed; see {@link RunFollowers#renamed}. */
@@ -48,9 +48,9 @@ public record RunNotifier(NotificationSender sender, Tickets tickets, Commits co
     }
 
     /** Returns descriptions of the updates that have not yet reached external systems. */
-    public CompletableFuture<List<String>> untold() {
-        return tickets.untold()
-                .thenCombine(commits.untold(), (ours, theirs) -> Stream.concat(ours.stream(), theirs.stream())
-                        .toList());
+    public CompletableFuture<List<String>> undelivered() {
+        return tickets.unreported().thenCombine(commits.unreported(), (ticketUpdates, commitUpdates) -> Stream.concat(
+                        ticketUpdates.stream(), commitUpdates.stream())
+                .toList());
     }
 }

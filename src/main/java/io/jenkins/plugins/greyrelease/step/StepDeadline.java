@@ -13,16 +13,16 @@ public final class StepDeadline {
      * Returns the time that a step has left, counted from its first start.
      *
      * @param timeout the total timeout
-     * @param least the minimum time granted after a restart, so that the step can check whether its work has finished
+     * @param minimum the minimum time granted after a restart, so that the step can check whether its work has finished
      *     meanwhile
      */
-    public static Duration left(StepEnvironment host, Duration timeout, Duration least) {
+    public static Duration left(StepEnvironment host, Duration timeout, Duration minimum) {
         Instant now = host.scheduler().now();
-        Instant until = host.kept(NOTE).map(Instant::parse).orElse(now.plus(timeout));
+        Instant deadline = host.kept(NOTE).map(Instant::parse).orElse(now.plus(timeout));
         if (host.kept(NOTE).isEmpty()) {
-            host.keep(NOTE, until.toString());
+            host.keep(NOTE, deadline.toString());
         }
-        Duration left = Duration.between(now, until);
-        return left.compareTo(least) < 0 && left.compareTo(timeout) < 0 ? least : left;
+        Duration left = Duration.between(now, deadline);
+        return left.compareTo(minimum) < 0 && left.compareTo(timeout) < 0 ? minimum : left;
     }
 }

@@ -44,15 +44,15 @@ public interface StepEnvironment {
     void event(ReleaseEvent event);
 
     /** Sends a notification about the run; never blocks. */
-    default void tell(Notice notice) {
-        news().hear(notice);
+    default void sendNotification(Notice notice) {
+        notifier().onNotice(notice);
     }
 
     /** Returns the notifier that reports the run to external systems. */
-    RunNotifier news();
+    RunNotifier notifier();
 
     /** Returns the ongoing states of this step's release that have already been reported. */
-    default NotificationState newsMemory() {
+    default NotificationState notificationState() {
         return NotificationState.ofThisProcess();
     }
 
@@ -93,7 +93,7 @@ public interface StepEnvironment {
     }
 
     /** The release of {@link #batch}. After a restart it is empty until the release has been resumed. */
-    default Optional<Release> surrounding() {
+    default Optional<Release> enclosingRelease() {
         return Optional.empty();
     }
 
@@ -101,8 +101,8 @@ public interface StepEnvironment {
      * The release of {@link #batch}, as soon as it runs a check in this process. After a restart, a step in the block
      * can resume before its release does.
      */
-    default CompletableFuture<Release> awaitSurrounding() {
-        return surrounding()
+    default CompletableFuture<Release> awaitEnclosingRelease() {
+        return enclosingRelease()
                 .map(CompletableFuture::completedFuture)
                 .orElseGet(
                         () -> CompletableFuture.failedFuture(new RefusedException("the enclosing release has ended")));
@@ -126,7 +126,7 @@ public interface StepEnvironment {
     }
 
     /** Whether the step has already started its release, for example before a restart. */
-    default boolean hasBegunRelease() {
+    default boolean hasStartedRelease() {
         return false;
     }
 

@@ -68,7 +68,7 @@ public record StepSpec(
     }
 
     /** Returns an error message if the call has a block that these arguments would never run. */
-    public Optional<String> idleBlock(boolean hasBlock, StepTask task) {
+    public Optional<String> unusedBlockError(boolean hasBlock, StepTask task) {
         return hasBlock && block == Block.OPTIONAL && !task.usesBlock()
                 ? Optional.of(name + ": with these arguments its block is of no use; take it out")
                 : Optional.empty();
@@ -99,15 +99,15 @@ public record StepSpec(
         /** Anything, such as a map. */
         ANY("any value");
 
-        private final String words;
+        private final String description;
 
-        Type(String words) {
-            this.words = words;
+        Type(String description) {
+            this.description = description;
         }
 
         /** The type with an article, for messages. */
-        public String words() {
-            return words;
+        public String describe() {
+            return description;
         }
     }
 }

@@ -23,7 +23,7 @@ public interface StepTask {
     }
 
     /** Whether the task changes nothing and reads no cluster, so that any run may execute it. */
-    default boolean onlyAsks() {
+    default boolean isUnrestricted() {
         return false;
     }
 

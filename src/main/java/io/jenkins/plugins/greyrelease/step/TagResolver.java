@@ -20,11 +20,11 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class TagResolver {
     private final StepEnvironment host;
-    private final ReleaseSpec asked;
+    private final ReleaseSpec requested;
 
-    private TagResolver(StepEnvironment host, ReleaseSpec asked) {
+    private TagResolver(StepEnvironment host, ReleaseSpec requested) {
         this.host = host;
-        this.asked = asked;
+        this.requested = requested;
     }
 
     /**
@@ -32,32 +32,33 @@ public final class TagResolver {
      *
      * @return a future that fails with a {@link RefusedException} listing all tags that could not be resolved
      */
-    public static CompletableFuture<ReleaseSpec> resolved(StepEnvironment host, ReleaseSpec asked) {
-        return new TagResolver(host, asked).resolved();
+    public static CompletableFuture<ReleaseSpec> resolved(StepEnvironment host, ReleaseSpec requested) {
+        return new TagResolver(host, requested).resolved();
     }
 
     private CompletableFuture<ReleaseSpec> resolved() {
         if (host.registries().all().isEmpty()) {
-            return CompletableFuture.completedFuture(asked);
+            return CompletableFuture.completedFuture(requested);
         }
-        asked.change().images().stream()
+        requested.change().images().stream()
                 .filter(image -> ImageRef.parse(image)
                         .filter(ref -> ref.digest().isEmpty() && member(ref).isEmpty())
                         .isPresent())
                 .forEach(image -> host.log(image + " is released as it is written: its registry is not configured, so"
                         + " nothing says which digest the tag stands for"));
-        ReleaseSpec known = asked.with(asked.change().withImages(this::known));
+        ReleaseSpec known = requested.with(requested.change().withImages(this::withStoredDigest));
         if (known.change().images().stream().allMatch(image -> tag(image).isEmpty())) {
-            return CompletableFuture.completedFuture(goesOn(known));
+            return CompletableFuture.completedFuture(logResumed(known));
         }
-        return PinnedDigests.underWay(host.fleet(), known)
-                .thenCompose(begun ->
-                        begun.isEmpty() ? looked(known) : CompletableFuture.completedFuture(goesOn(begun.get())))
-                .thenCompose(this::kept);
+        return PinnedDigests.inProgress(host.fleet(), known)
+                .thenCompose(started -> started.isEmpty()
+                        ? resolveTags(known)
+                        : CompletableFuture.completedFuture(logResumed(started.get())))
+                .thenCompose(this::storeDigests);
     }
 
     /** Returns the image with the digest that this step stored before a restart, or unchanged if none was stored. */
-    private String known(String image) {
+    private String withStoredDigest(String image) {
         return tag(image)
                 .flatMap(ref -> host.kept(note(ref)).map(Digest::of).map(ref::at))
                 .map(ImageRef::toString)
@@ -68,9 +69,9 @@ public final class TagResolver {
      * Stores the digests before anything is released, because they are recorded nowhere else until the first cluster is
      * locked.
      */
-    private CompletableFuture<ReleaseSpec> kept(ReleaseSpec pinned) {
+    private CompletableFuture<ReleaseSpec> storeDigests(ReleaseSpec pinned) {
         CompletableFuture<Void> kept = CompletableFuture.completedFuture(null);
-        for (String image : asked.change().images()) {
+        for (String image : requested.change().images()) {
             Optional<ImageRef> tag = tag(image);
             Optional<Digest> digest = tag.flatMap(each -> digest(each, pinned));
             if (digest.isPresent()) {
@@ -105,27 +106,27 @@ public final class TagResolver {
         return host.registries().byHost(image.registry());
     }
 
-    private ReleaseSpec goesOn(ReleaseSpec begun) {
-        begun.change().images().stream()
-                .filter(image -> !asked.change().images().contains(image))
+    private ReleaseSpec logResumed(ReleaseSpec started) {
+        started.change().images().stream()
+                .filter(image -> !requested.change().images().contains(image))
                 .forEach(image -> host.log("goes on with " + image + ", as it was when this release began"));
-        return begun;
+        return started;
     }
 
     /** The result of resolving one tag. */
     private record Answer(String image, String pinned, String problem) {}
 
-    private CompletableFuture<ReleaseSpec> looked(ReleaseSpec known) {
-        var answers = known.change().images().stream()
-                .flatMap(image -> tag(image).stream().map(ref -> look(image, ref)))
+    private CompletableFuture<ReleaseSpec> resolveTags(ReleaseSpec known) {
+        var lookups = known.change().images().stream()
+                .flatMap(image -> tag(image).stream().map(ref -> resolveTag(image, ref)))
                 .toList();
-        return Futures.all(answers).thenApply(all -> {
+        return Futures.all(lookups).thenApply(all -> {
             Map<String, String> digests = new TreeMap<>();
             StringBuilder problems = new StringBuilder();
-            for (Answer one : all) {
-                digests.put(one.image(), one.pinned());
-                problems.append(one.problem().isEmpty() || problems.isEmpty() ? "" : "\n")
-                        .append(one.problem());
+            for (Answer lookup : all) {
+                digests.put(lookup.image(), lookup.pinned());
+                problems.append(lookup.problem().isEmpty() || problems.isEmpty() ? "" : "\n")
+                        .append(lookup.problem());
             }
             if (!problems.isEmpty()) {
                 throw new RefusedException(problems.toString());
@@ -136,7 +137,7 @@ public final class TagResolver {
         });
     }
 
-    private CompletableFuture<Answer> look(String image, ImageRef ref) {
+    private CompletableFuture<Answer> resolveTag(String image, ImageRef ref) {
         Registries.Member member = member(ref).orElseThrow();
         return member.registry().resolve(ref.repository(), ref.reference()).handle((found, failure) -> {
             if (failure != null) {

@@ -54,21 +54,21 @@ public final class TaskRunner {
      * outcomes.
      */
     public CompletableFuture<StepOutcome> start() {
-        host.scheduler().execute(this::choose);
+        host.scheduler().execute(this::selectClusters);
         return outcome;
     }
 
-    private void choose() {
+    private void selectClusters() {
         CompletableFuture<List<FleetMember>> members;
         try {
-            members = task.members(known(host.fleet()));
+            members = task.members(visibleFleet(host.fleet()));
         } catch (RuntimeException e) {
             members = CompletableFuture.failedFuture(e);
         }
         members.whenComplete((chosen, failure) -> host.scheduler().execute(() -> {
             try {
                 if (failure == null) {
-                    begin(chosen);
+                    startTask(chosen);
                 } else {
                     end(failure);
                 }
@@ -78,9 +78,9 @@ public final class TaskRunner {
         }));
     }
 
-    private Fleet known(Fleet fleet) {
+    private Fleet visibleFleet(Fleet fleet) {
         boolean inNoCluster = task.namespace().isEmpty() && task.clusters().isEmpty();
-        return task.onlyAsks() || inNoCluster
+        return task.isUnrestricted() || inNoCluster
                 ? fleet
                 : KnownFleet.of(fleet, task.clusters(), names -> problems(names, List.of()));
     }
@@ -92,22 +92,22 @@ public final class TaskRunner {
                 .toList();
     }
 
-    private void begin(List<FleetMember> members) {
-        List<String> problems = task.onlyAsks()
+    private void startTask(List<FleetMember> members) {
+        List<String> problems = task.isUnrestricted()
                 ? List.of()
                 : problems(members.stream().map(FleetMember::name).toList(), task.pushes(host.registries()));
         if (!problems.isEmpty()) {
             outcome.complete(new StepOutcome(Status.REFUSED, String.join("\n", problems), Map.of()));
             return;
         }
-        RunningTask begins = task.run(host, members, rules);
+        RunningTask prepared = task.run(host, members, rules);
         synchronized (this) {
             if (stoppedBy != null) {
                 return;
             }
-            run = begins;
+            run = prepared;
         }
-        begins.start().whenComplete((end, failure) -> {
+        prepared.start().whenComplete((end, failure) -> {
             if (failure == null) {
                 shareVerdict(end);
                 outcome.complete(end);
@@ -120,17 +120,17 @@ public final class TaskRunner {
     /** Commands and their output may contain secrets, so only the verdicts of the other checks are shared. */
     private void shareVerdict(StepOutcome end) {
         if (end.status() == Status.FAILURE && task.isCheck() && !task.runsCommands()) {
-            host.surrounding().ifPresent(release -> release.notes()
+            host.enclosingRelease().ifPresent(release -> release.notes()
                     .put(CheckMessages.noteFor(end.message()), "")
                     .exceptionally(failure -> {
-                        host.log("the verdict could not be stored with the release: " + Causes.words(failure));
+                        host.log("the verdict could not be stored with the release: " + Causes.describe(failure));
                         return null;
                     }));
         }
     }
 
     private void end(Throwable failure) {
-        outcome.complete(new StepOutcome(Status.of(failure), Causes.words(failure), Map.of()));
+        outcome.complete(new StepOutcome(Status.of(failure), Causes.describe(failure), Map.of()));
     }
 
     /**

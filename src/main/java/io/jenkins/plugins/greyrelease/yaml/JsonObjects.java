@@ -23,7 +23,7 @@ final class JsonObjects {
      */
     private static final JsonFactory FACTORY = JsonFactory.builder()
             .streamReadConstraints(StreamReadConstraints.builder()
-                    .maxNestingDepth(YamlReader.DEEPEST + 1)
+                    .maxNestingDepth(YamlReader.MAX_DEPTH + 1)
                     .maxStringLength(Integer.MAX_VALUE)
                     .maxNumberLength(Integer.MAX_VALUE)
                     .build())
@@ -54,7 +54,7 @@ final class JsonObjects {
         JsonLocation at = parser.currentTokenLocation();
         int line = at.getLineNr();
         int column = at.getColumnNr();
-        if (depth > YamlReader.DEEPEST || ++values > YamlReader.MOST_VALUES) {
+        if (depth > YamlReader.MAX_DEPTH || ++values > YamlReader.MAX_VALUES) {
             throw new IOException("more than is read; the reader of YAML says so with the place");
         }
         JsonToken token = parser.currentToken();

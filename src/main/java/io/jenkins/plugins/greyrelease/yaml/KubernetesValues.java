@@ -27,7 +27,7 @@ public final class KubernetesValues {
             Set.of("y", "Y", "yes", "Yes", "YES", "true", "True", "TRUE", "on", "On", "ON");
     private static final Set<String> FALSE =
             Set.of("n", "N", "no", "No", "NO", "false", "False", "FALSE", "off", "Off", "OFF");
-    private static final Pattern WHOLE =
+    private static final Pattern INTEGER =
             Pattern.compile("([-+]?)(?:0[xX]([0-9a-fA-F]+)|0[bB]([01]+)|0[oO]?([0-7]+)|(0|[1-9][0-9]*))");
     private static final int[] BASES = {0, 0, 16, 2, 8, 10};
     private static final Pattern FLOAT = Pattern.compile("[-+]?(\\.[0-9]+|[0-9]+(\\.[0-9]*)?)([eE][-+]?[0-9]+)?");
@@ -41,11 +41,11 @@ public final class KubernetesValues {
             "-.inf", Double.NEGATIVE_INFINITY,
             "-.Inf", Double.NEGATIVE_INFINITY,
             "-.INF", Double.NEGATIVE_INFINITY);
-    private static final BigInteger LEAST = BigInteger.valueOf(Long.MIN_VALUE);
-    private static final BigInteger END = BigInteger.ONE.shiftLeft(64);
+    private static final BigInteger MIN_INTEGER = BigInteger.valueOf(Long.MIN_VALUE);
+    private static final BigInteger INTEGER_LIMIT = BigInteger.ONE.shiftLeft(64);
 
     /** From this value on, Go writes a float with an exponent, so it is no longer read as an integer. */
-    private static final double HUGE = 1e21;
+    private static final double EXPONENT_THRESHOLD = 1e21;
 
     private KubernetesValues() {}
 
@@ -62,7 +62,7 @@ public final class KubernetesValues {
         if (number.isNaN() || number.isInfinite()) {
             throw new IllegalArgumentException("'" + scalar.text() + "' is a number that JSON does not have");
         }
-        boolean whole = number == Math.rint(number) && Math.abs(number) < HUGE;
+        boolean whole = number == Math.rint(number) && Math.abs(number) < EXPONENT_THRESHOLD;
         return whole ? smallest(new BigDecimal(number.toString()).toBigIntegerExact()) : (Object) number;
     }
 
@@ -139,15 +139,15 @@ public final class KubernetesValues {
             return text;
         }
         String digits = text.replace("_", "");
-        Matcher whole = WHOLE.matcher(digits);
+        Matcher whole = INTEGER.matcher(digits);
         if (whole.matches()) {
             int group = 2;
             while (whole.group(group) == null) {
                 group++;
             }
             BigInteger value = new BigInteger(whole.group(1) + whole.group(group), BASES[group]);
-            if (value.compareTo(LEAST) >= 0
-                    && value.compareTo(whole.group(1).isEmpty() ? END : END.shiftRight(1)) < 0) {
+            if (value.compareTo(MIN_INTEGER) >= 0
+                    && value.compareTo(whole.group(1).isEmpty() ? INTEGER_LIMIT : INTEGER_LIMIT.shiftRight(1)) < 0) {
                 return smallest(value);
             }
         }

@@ -22,17 +22,17 @@ final class LibrarySyntax {
     private static final Pattern BLOCK = Pattern.compile("[|>](?:([-+]?)([1-9]?)|([1-9])([-+]))(?=\\s|$)");
 
     private final char[] text;
-    private int at;
+    private int position;
     /** The index at which the current line starts. */
-    private int line;
+    private int lineStart;
     /** The nesting depth of flow collections. */
-    private int flow;
+    private int flowDepth;
     /** Whether a key may start here, outside flow collections. Tabs then count as indentation. */
-    private boolean fresh = true;
+    private boolean keyAllowed = true;
     /** The column of the token that may turn out to be a key. */
-    private int key;
+    private int keyColumn;
     /** The column of the key or dash that the next value belongs to. */
-    private int parent = -1;
+    private int parentColumn = -1;
 
     /** The rewritten text, up to {@link #written}. */
     private final StringBuilder result = new StringBuilder();
@@ -52,7 +52,7 @@ final class LibrarySyntax {
             return text;
         }
         LibrarySyntax syntax = new LibrarySyntax(text);
-        while (syntax.at < syntax.text.length) {
+        while (syntax.position < syntax.text.length) {
             syntax.step();
         }
         syntax.write(syntax.text.length);
@@ -65,59 +65,59 @@ final class LibrarySyntax {
     }
 
     private void step() {
-        char c = text[at];
-        if (isBreak(at)) {
-            at++;
-            line = at;
-            fresh = fresh || flow == 0;
+        char c = text[position];
+        if (isBreak(position)) {
+            position++;
+            lineStart = position;
+            keyAllowed = keyAllowed || flowDepth == 0;
         } else if (c == ' ') {
-            at++;
+            position++;
         } else if (c == '\t') {
-            text[at] = flow > 0 || !fresh ? ' ' : c;
-            at++;
-        } else if (c == '#' || c == '%' && at == line) {
+            text[position] = flowDepth > 0 || !keyAllowed ? ' ' : c;
+            position++;
+        } else if (c == '#' || c == '%' && position == lineStart) {
             toEndOfLine();
-        } else if (at == line && flow == 0 && isMarker()) {
-            at += 3;
-            parent = -1;
-            fresh = false;
-        } else if (flow == 0 && (c == '-' || c == '?') && isBlank(at + 1)) {
-            parent = at - line;
-            fresh = true;
-            at++;
+        } else if (position == lineStart && flowDepth == 0 && isMarker()) {
+            position += 3;
+            parentColumn = -1;
+            keyAllowed = false;
+        } else if (flowDepth == 0 && (c == '-' || c == '?') && isBlank(position + 1)) {
+            parentColumn = position - lineStart;
+            keyAllowed = true;
+            position++;
         } else {
             token(c);
         }
     }
 
     private void token(char c) {
-        if (c == ':' && (isBlank(at + 1) || flow > 0)) {
-            parent = flow == 0 ? key : parent;
-            at++;
+        if (c == ':' && (isBlank(position + 1) || flowDepth > 0)) {
+            parentColumn = flowDepth == 0 ? keyColumn : parentColumn;
+            position++;
             return;
         }
-        if (fresh && flow == 0) {
-            key = at - line;
-            fresh = false;
+        if (keyAllowed && flowDepth == 0) {
+            keyColumn = position - lineStart;
+            keyAllowed = false;
         }
         if (c == '"' || c == '\'') {
             quoted(c);
         } else if (c == '[' || c == '{') {
-            flow++;
-            at++;
-        } else if (flow > 0 && ENDS_FLOW.indexOf(c) >= 0) {
-            flow -= c == ',' ? 0 : 1;
-            at++;
-        } else if (flow == 0 && (c == '|' || c == '>')) {
+            flowDepth++;
+            position++;
+        } else if (flowDepth > 0 && ENDS_FLOW.indexOf(c) >= 0) {
+            flowDepth -= c == ',' ? 0 : 1;
+            position++;
+        } else if (flowDepth == 0 && (c == '|' || c == '>')) {
             block();
         } else if (c == '&' || c == '*' || c == '!') {
-            while (!isBlank(at) && (flow == 0 || ENDS_FLOW.indexOf(text[at]) < 0)) {
-                at++;
+            while (!isBlank(position) && (flowDepth == 0 || ENDS_FLOW.indexOf(text[position]) < 0)) {
+                position++;
             }
         } else {
-            int begin = at;
+            int start = position;
             plain();
-            bracketed(begin);
+            quoteIfAmbiguous(start);
         }
     }
 
@@ -125,72 +125,72 @@ final class LibrarySyntax {
      * Quotes a plain scalar in a flow collection if the library would mistake its last character for an indicator, as
      * in {@code [fd00::, -]}.
      */
-    private void bracketed(int begin) {
-        boolean sign = text[at - 1] == ':' || text[at - 1] == '-' && at - begin == 1;
-        if (flow > 0 && sign && at < text.length && ENDS_FLOW.indexOf(text[at]) >= 0) {
-            write(begin);
+    private void quoteIfAmbiguous(int start) {
+        boolean endsWithIndicator = text[position - 1] == ':' || text[position - 1] == '-' && position - start == 1;
+        if (flowDepth > 0 && endsWithIndicator && position < text.length && ENDS_FLOW.indexOf(text[position]) >= 0) {
+            write(start);
             result.append('\'')
-                    .append(new String(text, begin, at - begin).replace("'", "''"))
+                    .append(new String(text, start, position - start).replace("'", "''"))
                     .append('\'');
-            written = at;
+            written = position;
         }
     }
 
     private void quoted(char quote) {
-        at++;
-        while (at < text.length && text[at] != quote) {
-            at += text[at] == '\\' && quote == '"' ? 2 : 1;
+        position++;
+        while (position < text.length && text[position] != quote) {
+            position += text[position] == '\\' && quote == '"' ? 2 : 1;
         }
         // An escaped quote ('') needs no special case, because its second half is scanned as the start of another
         // string.
-        at++;
+        position++;
     }
 
     /** Scans a plain scalar. In a flow collection it continues across lines regardless of indentation. */
     private void plain() {
-        while (!isBreak(at) || flow > 0 && at < text.length) {
-            boolean ends = text[at] == ':' && isBlank(at + 1)
-                    || text[at] == '#' && isBlank(at - 1)
-                    || flow > 0 && ENDS_FLOW.indexOf(text[at]) >= 0;
+        while (!isBreak(position) || flowDepth > 0 && position < text.length) {
+            boolean ends = text[position] == ':' && isBlank(position + 1)
+                    || text[position] == '#' && isBlank(position - 1)
+                    || flowDepth > 0 && ENDS_FLOW.indexOf(text[position]) >= 0;
             if (ends) {
                 return;
             }
-            boolean broken = isBreak(at);
-            at++;
-            line = broken ? at : line;
-            while (broken && !isBreak(at) && isBlank(at)) {
-                text[at] = ' ';
-                at++;
+            boolean atLineBreak = isBreak(position);
+            position++;
+            lineStart = atLineBreak ? position : lineStart;
+            while (atLineBreak && !isBreak(position) && isBlank(position)) {
+                text[position] = ' ';
+                position++;
             }
         }
-        if (flow == 0) {
-            indented(true);
+        if (flowDepth == 0) {
+            skipContinuationLines(true);
         }
     }
 
     /** Scans a block scalar, whose header (such as {@code |-}) defines its style. */
     private void block() {
-        int begin = at;
+        int start = position;
         toEndOfLine();
-        int end = at;
-        Matcher header = BLOCK.matcher(CharBuffer.wrap(text, begin, end - begin));
-        indented(false);
+        int end = position;
+        Matcher header = BLOCK.matcher(CharBuffer.wrap(text, start, end - start));
+        skipContinuationLines(false);
         if (header.lookingAt() && isEmpty(end, header.group().replaceAll("\\D", ""))) {
-            write(begin);
+            write(start);
             result.append('"')
                     .append("\\n".repeat(header.group().contains("+") ? emptyLines(end) : 0))
                     .append('"');
-            written = begin + header.end();
+            written = start + header.end();
         }
     }
 
     /** @param indent the indentation indicator from the block's header, or empty if it has none */
     private boolean isEmpty(int from, String indent) {
-        int most = indent.isEmpty() ? Integer.MAX_VALUE : Math.max(parent, 0) + Integer.parseInt(indent);
-        int blanks = 0;
-        for (int i = from; i < at; i++) {
-            blanks = isBreak(i) ? 0 : blanks + 1;
-            if (!isBreak(i) && text[i] != ' ' || blanks > most) {
+        int maxSpaces = indent.isEmpty() ? Integer.MAX_VALUE : Math.max(parentColumn, 0) + Integer.parseInt(indent);
+        int spaces = 0;
+        for (int i = from; i < position; i++) {
+            spaces = isBreak(i) ? 0 : spaces + 1;
+            if (!isBreak(i) && text[i] != ' ' || spaces > maxSpaces) {
                 return false;
             }
         }
@@ -200,11 +200,11 @@ final class LibrarySyntax {
     /** Counts the empty lines between the line end at {@code from} and the current position. */
     private int emptyLines(int from) {
         int breaks = 0;
-        for (int i = from; i < at; i++) {
-            boolean both = text[i] == '\r' && i + 1 < text.length && text[i + 1] == '\n';
-            breaks += isBreak(i) && !both ? 1 : 0;
+        for (int i = from; i < position; i++) {
+            boolean crlf = text[i] == '\r' && i + 1 < text.length && text[i + 1] == '\n';
+            breaks += isBreak(i) && !crlf ? 1 : 0;
         }
-        return at < text.length ? breaks : Math.max(0, breaks - 1);
+        return position < text.length ? breaks : Math.max(0, breaks - 1);
     }
 
     /**
@@ -212,41 +212,41 @@ final class LibrarySyntax {
      *
      * @param folded whether leading whitespace on these lines is insignificant
      */
-    private void indented(boolean folded) {
+    private void skipContinuationLines(boolean folded) {
         // A block scalar is always indented, even if it is the whole document.
-        int least = folded ? parent : Math.max(parent, 0);
-        while (at < text.length) {
-            int next = at + 1;
+        int minIndent = folded ? parentColumn : Math.max(parentColumn, 0);
+        while (position < text.length) {
+            int next = position + 1;
             int first = next;
             while (first < text.length && text[first] == ' ') {
                 first++;
             }
-            if (!isBreak(first) && first - next <= least) {
+            if (!isBreak(first) && first - next <= minIndent) {
                 return;
             }
             for (int i = first; folded && !isBreak(i) && isBlank(i); i++) {
                 text[i] = ' ';
             }
-            at = next;
-            line = next;
+            position = next;
+            lineStart = next;
             toEndOfLine();
         }
     }
 
     private void toEndOfLine() {
-        while (!isBreak(at)) {
-            at++;
+        while (!isBreak(position)) {
+            position++;
         }
     }
 
     /** Whether a document marker ({@code ---} or {@code ...}) starts here. */
     private boolean isMarker() {
-        char c = text[at];
+        char c = text[position];
         return (c == '-' || c == '.')
-                && at + 2 < text.length
-                && text[at + 1] == c
-                && text[at + 2] == c
-                && isBlank(at + 3);
+                && position + 2 < text.length
+                && text[position + 1] == c
+                && text[position + 2] == c
+                && isBlank(position + 3);
     }
 
     private boolean isBlank(int index) {

@@ -66,13 +66,13 @@ public record ModelReader(Findings findings) {
         Map<String, JavaType> fields = list || map ? Map.of() : fields(type);
         if (node instanceof Sequence sequence) {
             if (!list && !isAny(type)) {
-                findings.wrong(node, path, "is a list, " + wanted(type) + " is needed");
+                findings.wrong(node, path, "is a list, " + expected(type) + " is needed");
                 return null;
             }
             return items(sequence, list ? type.getContentType() : type, path);
         }
         if (list || !map && fields.isEmpty() && !isAny(type)) {
-            findings.wrong(node, path, "is a mapping (key: value), " + wanted(type) + " is needed");
+            findings.wrong(node, path, "is a mapping (key: value), " + expected(type) + " is needed");
             return null;
         }
         return entries((Mapping) node, type, fields, path);
@@ -82,7 +82,7 @@ public record ModelReader(Findings findings) {
         List<Object> list = new ArrayList<>();
         for (YamlNode item : sequence.items()) {
             Object value = read(item, type, path + "[" + list.size() + "]");
-            list.add(value == null ? nothing(type) : value);
+            list.add(value == null ? zeroValue(type) : value);
         }
         return list;
     }
@@ -98,22 +98,22 @@ public record ModelReader(Findings findings) {
                 findings.wrong(entry.key(), path, e.getMessage());
                 continue;
             }
-            String inside = path.isEmpty() ? key : path + "." + key;
+            String fieldPath = path.isEmpty() ? key : path + "." + key;
             if (Boolean.FALSE.equals(merged.put(key, entry.merged())) && !entry.merged()) {
-                findings.twice(entry.key(), inside);
+                findings.twice(entry.key(), fieldPath);
             }
             JavaType of = type.isMapLikeType() ? type.getContentType() : fields.get(key);
             if (of == null) {
                 if (!fields.isEmpty() && !NewerFields.has(type.getRawClass(), key)) {
-                    findings.unknown(entry.key(), inside, type.getRawClass(), key, fields.keySet());
+                    findings.unknown(entry.key(), fieldPath, type.getRawClass(), key, fields.keySet());
                 }
                 of = MAPPER.constructType(Object.class);
             }
-            Object value = read(entry.value(), of, inside);
+            Object value = read(entry.value(), of, fieldPath);
             if (value instanceof Map<?, ?> data && isBytes(type.getRawClass(), key)) {
-                base64(entry.value(), data, inside);
+                base64(entry.value(), data, fieldPath);
             }
-            map.put(key, value == null && type.isMapLikeType() ? nothing(of) : value);
+            map.put(key, value == null && type.isMapLikeType() ? zeroValue(of) : value);
         }
         return map;
     }
@@ -151,7 +151,7 @@ public record ModelReader(Findings findings) {
      * Returns the replacement for null in a list or map. Kubernetes uses the type's zero value, because an element
      * cannot be absent.
      */
-    private static @CheckForNull Object nothing(JavaType type) {
+    private static @CheckForNull Object zeroValue(JavaType type) {
         return type.hasRawClass(String.class) ? "" : null;
     }
 
@@ -164,7 +164,7 @@ public record ModelReader(Findings findings) {
             return null;
         }
         if (value != null && !isAny(type) && !fits(value, type)) {
-            findings.wrong(scalar, path, misfit(scalar, value, type));
+            findings.wrong(scalar, path, mismatchMessage(scalar, value, type));
         }
         return value;
     }
@@ -182,7 +182,7 @@ public record ModelReader(Findings findings) {
         } else if (raw == IntOrString.class) {
             return value instanceof Integer || value instanceof String;
         } else if (raw == Quantity.class) {
-            return value instanceof Number || value instanceof String text && Quantities.isOne(text);
+            return value instanceof Number || value instanceof String text && Quantities.isValid(text);
         }
         return Number.class.isAssignableFrom(raw) && value instanceof Number;
     }
@@ -192,16 +192,17 @@ public record ModelReader(Findings findings) {
         return type == String.class || type == MicroTime.class || Temporal.class.isAssignableFrom(type);
     }
 
-    private static String misfit(Scalar scalar, Object value, JavaType type) {
-        String shown = "'" + (scalar.text().length() > 60 ? scalar.text().substring(0, 60) + "…" : scalar.text()) + "'";
-        String is = value instanceof String ? "text" : value instanceof Boolean ? "a boolean" : "a number";
-        String said = shown + " is " + is + ", " + wanted(type) + " is needed";
+    private static String mismatchMessage(Scalar scalar, Object value, JavaType type) {
+        String quoted =
+                "'" + (scalar.text().length() > 60 ? scalar.text().substring(0, 60) + "…" : scalar.text()) + "'";
+        String actualType = value instanceof String ? "text" : value instanceof Boolean ? "a boolean" : "a number";
+        String message = quoted + " is " + actualType + ", " + expected(type) + " is needed";
         if (isText(type.getRawClass())) {
-            return said + "; write \"" + scalar.text() + "\" in quotes";
+            return message + "; write \"" + scalar.text() + "\" in quotes";
         }
         return value instanceof String text && fits(unquoted(text), type)
-                ? said + "; write " + scalar.text() + " without quotes"
-                : said;
+                ? message + "; write " + scalar.text() + " without quotes"
+                : message;
     }
 
     /**
@@ -217,7 +218,7 @@ public record ModelReader(Findings findings) {
         }
     }
 
-    private static String wanted(JavaType type) {
+    private static String expected(JavaType type) {
         Class<?> raw = type.getRawClass();
         if (type.isCollectionLikeType()) {
             return "a list";

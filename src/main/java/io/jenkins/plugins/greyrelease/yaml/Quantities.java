@@ -9,7 +9,7 @@ final class Quantities {
 
     private Quantities() {}
 
-    static boolean isOne(String text) {
+    static boolean isValid(String text) {
         return QUANTITY.matcher(text.strip()).matches();
     }
 }

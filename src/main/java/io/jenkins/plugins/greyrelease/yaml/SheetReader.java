@@ -165,8 +165,8 @@ public final class SheetReader {
         return true;
     }
 
-    private boolean isAt(char wanted) {
-        return position < text.length() && text.charAt(position) == wanted;
+    private boolean isAt(char expected) {
+        return position < text.length() && text.charAt(position) == expected;
     }
 
     private boolean isAtCellEnd() {

@@ -55,12 +55,12 @@ final class YamlDocuments {
     static List<Document> read(String text) {
         YamlDocuments documents = new YamlDocuments(text);
         List<Document> result = new ArrayList<>();
-        documents.step();
+        documents.advance();
         while (documents.next != null) {
             if (documents.next instanceof DocumentStartEvent) {
                 result.add(documents.document());
             } else {
-                documents.step();
+                documents.advance();
             }
         }
         return result;
@@ -69,13 +69,13 @@ final class YamlDocuments {
     private Document document() {
         number++;
         anchors.clear();
-        step();
+        advance();
         YamlNode root = node(1);
         boolean empty = root instanceof Scalar scalar && scalar.isNull();
         return new Document(number, empty ? Optional.empty() : Optional.of(root));
     }
 
-    private void step() {
+    private void advance() {
         try {
             next = events.hasNext() ? events.next() : null;
         } catch (MarkedYamlEngineException e) {
@@ -83,7 +83,7 @@ final class YamlDocuments {
             int line = mark.map(Mark::getLine).orElse(0) + 1;
             int column = mark.map(Mark::getColumn).orElse(0) + 1;
             throw new YamlException(
-                    Math.max(1, number), line, column, YamlMistakes.explained(text, line, oneLine(e.getProblem())));
+                    Math.max(1, number), line, column, YamlMistakes.explain(text, line, oneLine(e.getProblem())));
         } catch (YamlEngineException e) {
             throw new YamlException(Math.max(1, number), 1, 1, oneLine(e.getMessage()));
         }
@@ -96,8 +96,8 @@ final class YamlDocuments {
     /** Parses the node that starts at the next event, and advances past it. */
     private YamlNode node(int depth) {
         Event start = next;
-        if (depth > YamlReader.DEEPEST) {
-            throw wrong(start, "lists and mappings lie more than " + YamlReader.DEEPEST + " deep in each other");
+        if (depth > YamlReader.MAX_DEPTH) {
+            throw error(start, "lists and mappings lie more than " + YamlReader.MAX_DEPTH + " deep in each other");
         }
         count(start, 1);
         if (start instanceof AliasEvent alias) {
@@ -110,7 +110,7 @@ final class YamlDocuments {
         if (start instanceof ScalarEvent scalar) {
             node = new Scalar(
                     scalar.getValue(), scalar.isPlain(), scalar.getTag().orElse(""), line(start), column(start));
-            step();
+            advance();
         } else if (start instanceof SequenceStartEvent) {
             node = new Sequence(items(depth), line(start), column(start));
         } else {
@@ -123,28 +123,28 @@ final class YamlDocuments {
     private YamlNode aliased(AliasEvent alias) {
         Optional<Anchored> known = anchors.get(alias.getAlias());
         if (known == null) {
-            throw wrong(alias, "nothing is named '&" + alias.getAlias() + "' before this alias");
+            throw error(alias, "nothing is named '&" + alias.getAlias() + "' before this alias");
         }
         Anchored anchored = known.orElseThrow(
-                () -> wrong(alias, "the alias '*" + alias.getAlias() + "' stands inside of what it stands for"));
+                () -> error(alias, "the alias '*" + alias.getAlias() + "' stands inside of what it stands for"));
         count(alias, anchored.values() - 1);
-        step();
+        advance();
         return anchored.node();
     }
 
     private List<YamlNode> items(int depth) {
         List<YamlNode> items = new ArrayList<>();
-        step();
+        advance();
         while (next.getEventId() != Event.ID.SequenceEnd) {
             items.add(node(depth + 1));
         }
-        step();
+        advance();
         return items;
     }
 
     private List<Entry> entries(int depth) {
         List<Entry> entries = new ArrayList<>();
-        step();
+        advance();
         while (next.getEventId() != Event.ID.MappingEnd) {
             YamlNode key = node(depth + 1);
             Event at = next;
@@ -155,16 +155,16 @@ final class YamlDocuments {
                 entries.add(new Entry(key, value, false));
             }
         }
-        step();
+        advance();
         return entries;
     }
 
     /** When several mappings are merged, the first takes precedence, so it is added last. */
     private void merge(Event at, YamlNode from, List<Entry> into) {
-        List<YamlNode> mappings = from instanceof Sequence many ? many.items() : List.of(from);
+        List<YamlNode> mappings = from instanceof Sequence sequence ? sequence.items() : List.of(from);
         for (int i = mappings.size() - 1; i >= 0; i--) {
             if (!(mappings.get(i) instanceof Mapping mapping)) {
-                throw wrong(at, "'<<' takes a mapping, or a list of mappings, to merge");
+                throw error(at, "'<<' takes a mapping, or a list of mappings, to merge");
             }
             mapping.entries().forEach(each -> into.add(new Entry(each.key(), each.value(), true)));
         }
@@ -172,15 +172,15 @@ final class YamlDocuments {
 
     private void count(Event at, long more) {
         values += more;
-        if (values > YamlReader.MOST_VALUES) {
-            throw wrong(
+        if (values > YamlReader.MAX_VALUES) {
+            throw error(
                     at,
-                    "more than " + YamlReader.MOST_VALUES + " values"
+                    "more than " + YamlReader.MAX_VALUES + " values"
                             + (at instanceof AliasEvent ? ", most of them repeated by aliases" : ""));
         }
     }
 
-    private YamlException wrong(Event at, String problem) {
+    private YamlException error(Event at, String problem) {
         return new YamlException(number, line(at), column(at), problem);
     }
 

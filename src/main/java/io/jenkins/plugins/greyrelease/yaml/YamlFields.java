@@ -26,7 +26,7 @@ public final class YamlFields {
     private final String path;
     private final Problems problems;
     private final Map<String, Entry> fields = new LinkedHashMap<>();
-    private final List<String> asked = new ArrayList<>();
+    private final List<String> knownKeys = new ArrayList<>();
     private final YamlNode node;
 
     /** @param path the path of this mapping in the file, such as {@code clusters[0]}; empty for the root */
@@ -39,20 +39,20 @@ public final class YamlFields {
             fields.putAll(mapping.byKey());
             mapping.entries().stream().filter(each -> !each.merged()).forEach(this::key);
         } else {
-            problem(node, "is " + described(node) + "; a mapping (key: value) is needed");
+            problem(node, "is " + describe(node) + "; a mapping (key: value) is needed");
         }
     }
 
     /**
      * Reads the root mapping of a file.
      *
-     * @param what the kind of file, such as {@code fleet}, for the error if it is not valid YAML
+     * @param fileKind the kind of file, such as {@code fleet}, for the error if it is not valid YAML
      * @param file the file's name, for messages
      * @throws BadArgumentsException if the text is empty or not valid YAML
      */
-    public static YamlFields read(String what, String file, String text, Problems problems) {
-        return readIfAny(what, file, text, problems)
-                .orElseThrow(() -> new BadArgumentsException(what, List.of(file + ": is empty")));
+    public static YamlFields read(String fileKind, String file, String text, Problems problems) {
+        return readIfAny(fileKind, file, text, problems)
+                .orElseThrow(() -> new BadArgumentsException(fileKind, List.of(file + ": is empty")));
     }
 
     /**
@@ -60,12 +60,12 @@ public final class YamlFields {
      *
      * @throws BadArgumentsException if the text is not valid YAML
      */
-    public static Optional<YamlFields> readIfAny(String what, String file, String text, Problems problems) {
+    public static Optional<YamlFields> readIfAny(String fileKind, String file, String text, Problems problems) {
         try {
             return YamlReader.one(text).map(node -> new YamlFields(file, "", node, problems));
         } catch (YamlException e) {
             String at = file + ":" + e.line() + ":" + e.column() + ": ";
-            throw new BadArgumentsException(what, List.of(at + e.getMessage()));
+            throw new BadArgumentsException(fileKind, List.of(at + e.getMessage()));
         }
     }
 
@@ -84,15 +84,15 @@ public final class YamlFields {
             map.forEach((key, each) -> entries.add(new Entry(node(key), node(each), false)));
             return new Mapping(entries, 0, 0);
         }
-        if (value instanceof Collection<?> many) {
-            return new Sequence(many.stream().map(YamlFields::node).toList(), 0, 0);
+        if (value instanceof Collection<?> collection) {
+            return new Sequence(collection.stream().map(YamlFields::node).toList(), 0, 0);
         }
         return new Scalar(value == null ? "" : value.toString(), value == null, "", 0, 0);
     }
 
     private void key(Entry entry) {
         if (!(entry.key() instanceof Scalar key)) {
-            problem(entry.key(), "a key is " + described(entry.key()) + "; text is needed");
+            problem(entry.key(), "a key is " + describe(entry.key()) + "; text is needed");
         } else if (fields.get(key.text()) != entry) {
             problem(key, "'" + key.text() + "' is there twice");
         }
@@ -118,17 +118,17 @@ public final class YamlFields {
     }
 
     /** Reads an integer within inclusive bounds. */
-    public int integer(String key, int otherwise, int least, int most) {
+    public int integer(String key, int defaultValue, int min, int max) {
         Optional<String> text = text(key);
         if (text.isEmpty()) {
-            return otherwise;
+            return defaultValue;
         }
         String digits = text.get();
-        if (digits.matches("-?\\d{1,9}") && Integer.parseInt(digits) >= least && Integer.parseInt(digits) <= most) {
+        if (digits.matches("-?\\d{1,9}") && Integer.parseInt(digits) >= min && Integer.parseInt(digits) <= max) {
             return Integer.parseInt(digits);
         }
-        bad(key, "'" + digits + "' is not a whole number from " + least + " to " + most);
-        return otherwise;
+        bad(key, "'" + digits + "' is not a whole number from " + min + " to " + max);
+        return defaultValue;
     }
 
     /** Reads a boolean, which is false by default. */
@@ -195,7 +195,7 @@ public final class YamlFields {
 
     /** Reads a nested mapping. */
     public Optional<YamlFields> child(String key) {
-        return value(key).map(value -> new YamlFields(file, at(key), value, problems));
+        return value(key).map(value -> new YamlFields(file, pathOf(key), value, problems));
     }
 
     /** Reads a list of mappings. */
@@ -203,7 +203,7 @@ public final class YamlFields {
         List<YamlNode> items = items(key);
         List<YamlFields> children = new ArrayList<>();
         for (int i = 0; i < items.size(); i++) {
-            children.add(new YamlFields(file, at(key) + "[" + i + "]", items.get(i), problems));
+            children.add(new YamlFields(file, pathOf(key) + "[" + i + "]", items.get(i), problems));
         }
         return children;
     }
@@ -211,17 +211,17 @@ public final class YamlFields {
     /** Records an error for a key's value. */
     public void bad(String key, String problem) {
         YamlNode at = fields.containsKey(key) ? fields.get(key).value() : node;
-        problems.add(place(at) + at(key) + ": " + problem);
+        problems.add(location(at) + pathOf(key) + ": " + problem);
     }
 
     /** Records an error for each key that was never read. Call this last. */
     public void end() {
         fields.forEach((key, entry) -> {
-            if (!asked.contains(key)) {
+            if (!knownKeys.contains(key)) {
                 problem(
                         entry.key(),
-                        "unknown key '" + key + "'" + ProcessNames.hint(key, asked) + " (known: "
-                                + String.join(", ", asked) + ")");
+                        "unknown key '" + key + "'" + ProcessNames.hint(key, knownKeys) + " (known: "
+                                + String.join(", ", knownKeys) + ")");
             }
         });
     }
@@ -232,14 +232,14 @@ public final class YamlFields {
             return list.items();
         }
         if (value != null) {
-            bad(key, "is " + described(value) + "; a list is needed");
+            bad(key, "is " + describe(value) + "; a list is needed");
         }
         return List.of();
     }
 
     private Optional<YamlNode> value(String key) {
-        if (!asked.contains(key)) {
-            asked.add(key);
+        if (!knownKeys.contains(key)) {
+            knownKeys.add(key);
         }
         return Optional.ofNullable(fields.get(key))
                 .map(Entry::value)
@@ -250,23 +250,23 @@ public final class YamlFields {
         if (value instanceof Scalar scalar) {
             return Optional.of(scalar.isNull() ? "" : scalar.text());
         }
-        bad(key, "is " + described(value) + "; text is needed");
+        bad(key, "is " + describe(value) + "; text is needed");
         return Optional.empty();
     }
 
     private void problem(YamlNode at, String problem) {
-        problems.add(place(at) + (path.isEmpty() ? "" : path + ": ") + problem);
+        problems.add(location(at) + (path.isEmpty() ? "" : path + ": ") + problem);
     }
 
-    private String at(String key) {
+    private String pathOf(String key) {
         return path.isEmpty() ? key : path + "." + key;
     }
 
-    private String place(YamlNode at) {
+    private String location(YamlNode at) {
         return at.line() == 0 ? "" : file + ":" + at.line() + ": ";
     }
 
-    private static String described(YamlNode node) {
+    private static String describe(YamlNode node) {
         if (node instanceof Scalar scalar) {
             return scalar.isNull() ? "empty" : "text";
         }

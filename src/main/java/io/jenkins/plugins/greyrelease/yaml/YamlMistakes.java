@@ -15,7 +15,7 @@ final class YamlMistakes {
      *
      * @param line the line at which the library stopped, from 1; the error may be on the previous line
      */
-    static String explained(String text, int line, String problem) {
+    static String explain(String text, int line, String problem) {
         List<String> near = text.lines().skip(Math.max(0, line - 2)).limit(2).toList();
         if (near.stream().anyMatch(each -> each.startsWith("```"))) {
             return "the text is wrapped as code for Markdown; delete the lines with ```";

@@ -10,13 +10,13 @@ import java.util.regex.Pattern;
  */
 public final class YamlReader {
     /** The maximum nesting depth of lists and mappings. */
-    public static final int DEEPEST = 100;
+    public static final int MAX_DEPTH = 100;
 
     /** The maximum number of values in a file, after aliases are expanded. */
-    public static final int MOST_VALUES = 3_000_000;
+    public static final int MAX_VALUES = 3_000_000;
 
     /** Files that a Windows editor saved keep their byte-order marks when they are concatenated. */
-    private static final Pattern JOINED_MARK = Pattern.compile("\\uFEFF(?<=[\\r\\n]\\uFEFF)");
+    private static final Pattern INNER_BOM = Pattern.compile("\\uFEFF(?<=[\\r\\n]\\uFEFF)");
 
     private YamlReader() {}
 
@@ -34,7 +34,7 @@ public final class YamlReader {
      * @throws YamlException at the first error
      */
     public static List<Document> documents(String file) {
-        String text = JOINED_MARK.matcher(file).replaceAll("");
+        String text = INNER_BOM.matcher(file).replaceAll("");
         if (text.stripLeading().startsWith("{")) {
             Optional<List<Document>> json = JsonObjects.read(text);
             if (json.isPresent()) {
@@ -50,10 +50,10 @@ public final class YamlReader {
      * @throws YamlException if the text is invalid or has several documents
      */
     public static Optional<YamlNode> one(String text) {
-        List<Document> filled =
+        List<Document> nonEmpty =
                 documents(text).stream().filter(each -> each.root().isPresent()).toList();
-        if (filled.size() > 1) {
-            Document second = filled.get(1);
+        if (nonEmpty.size() > 1) {
+            Document second = nonEmpty.get(1);
             YamlNode root = second.root().orElseThrow();
             throw new YamlException(
                     second.number(),
@@ -61,6 +61,6 @@ public final class YamlReader {
                     root.column(),
                     "a second document begins here, after '---'; this file has one");
         }
-        return filled.isEmpty() ? Optional.empty() : filled.get(0).root();
+        return nonEmpty.isEmpty() ? Optional.empty() : nonEmpty.get(0).root();
     }
 }

@@ -28,7 +28,7 @@ import net.jqwik.api.Tuple;
  */
 class ApprovalPropertiesTest {
     private static final List<String> NAMES = List.of("alice", "bob", "carol", "dave");
-    private static final Instant END = Town.DAWN.plus(Duration.ofMinutes(3));
+    private static final Instant END = Town.START.plus(Duration.ofMinutes(3));
 
     /**
      * A generated event.
@@ -89,10 +89,10 @@ class ApprovalPropertiesTest {
     }
 
     @Property(tries = 1000)
-    void nothingIsApprovedWithoutAQuorumForExactlyWhatIsAsked(@ForAll("events") List<Event> events) {
+    void approvalRequiresAQuorumForTheCurrentSubject(@ForAll("events") List<Event> events) {
         Story story = new Story();
         for (Event event : events) {
-            story.happens(event);
+            story.apply(event);
             story.check();
         }
     }
@@ -106,7 +106,7 @@ class ApprovalPropertiesTest {
                 "Go on?",
                 new ApprovalRules(List.of("ops"), 2, true, Map.of(), false, Optional.empty()),
                 ballots.get(0),
-                Town.DAWN,
+                Town.START,
                 Optional.of(END));
         /** The oracle's record of approving votes by users who were eligible at the time, by subject. */
         private final Map<VoteSubject, Set<String>> given = new LinkedHashMap<>();
@@ -130,7 +130,7 @@ class ApprovalPropertiesTest {
             return ballots.get(ballots.size() - 1);
         }
 
-        void happens(Event event) {
+        void apply(Event event) {
             String who = NAMES.get(event.who());
             int n = ballots.size();
             switch (event.kind()) {
@@ -140,18 +140,18 @@ class ApprovalPropertiesTest {
                     yes(who.toUpperCase(Locale.ROOT), event.shown());
                 }
                 case TICKET_YES -> ticket(who, event.shown());
-                case TICKET_TOLD_AGAIN -> ticket.ifPresent(this::told);
+                case TICKET_TOLD_AGAIN -> ticket.ifPresent(this::report);
                 case TICKET_MOVED_ON -> movedOn();
                 case NO -> approval = approval.vote(town.no(who, "", current()), town);
                 case JOINS -> town.group("ops", who);
-                case LEAVES -> town.loses(who);
+                case LEAVES -> town.revokeGroups(who);
                 case PLAN_CHANGES -> rebind(ballot(n, 0, 0, 0));
                 case IMAGE_CHANGES -> rebind(ballot(0, n, 0, 0));
                 case BATCH_CHANGES -> rebind(ballot(0, 0, n, 0));
                 case CLUSTER_CHANGES -> rebind(ballot(0, 0, 0, n));
                 case BALLOT_COMES_BACK -> rebind(ballots.get(0));
                 case RESTART -> approval = ApprovalJson.read(ApprovalJson.write(approval));
-                case LOOK -> approval = approval.look(town.now, town);
+                case LOOK -> approval = approval.recount(town.now, town);
                 case MINUTE -> town.now = town.now.plus(Duration.ofMinutes(1));
             }
         }
@@ -163,11 +163,11 @@ class ApprovalPropertiesTest {
                     byTicket = Optional.empty();
                 }
                 ballots.add(next);
-                approval = approval.rebound(next, town.now);
+                approval = approval.withSubject(next, town.now);
             }
         }
 
-        private boolean may(Vote vote) {
+        private boolean isEligible(Vote vote) {
             return town.isOneOf(vote.person(), List.of("ops"))
                     && town.involved(vote.person()).isEmpty()
                     && vote.at().isBefore(END)
@@ -181,18 +181,18 @@ class ApprovalPropertiesTest {
             ticketChanges++;
             Vote vote = new Vote(who, true, seen.at(), "", "CHG-1, change " + ticketChanges, shown);
             ticket = Optional.of(vote);
-            byTicket = Optional.of(town.key(who)).filter(key -> may(vote));
-            told(vote);
+            byTicket = Optional.of(town.key(who)).filter(key -> isEligible(vote));
+            report(vote);
         }
 
-        private void told(Vote vote) {
+        private void report(Vote vote) {
             if (!approval.has(vote)) {
                 approval = approval.vote(vote, town);
             }
         }
 
         private void movedOn() {
-            ticket.ifPresent(vote -> approval = approval.takenBack(vote.from(), "it was moved on", town.now, town));
+            ticket.ifPresent(vote -> approval = approval.withdrawVote(vote.from(), "it was moved on", town.now, town));
             if (!approval.outcome().closed()) {
                 byTicket = Optional.empty();
             }
@@ -201,7 +201,7 @@ class ApprovalPropertiesTest {
         private void yes(String who, int back) {
             VoteSubject shown = ballots.get(Math.max(0, ballots.size() - 1 - back));
             Vote vote = town.yes(who, shown);
-            if (may(vote)) {
+            if (isEligible(vote)) {
                 given.computeIfAbsent(shown, none -> new LinkedHashSet<>()).add(town.key(who));
             }
             approval = approval.vote(vote, town);
@@ -229,11 +229,11 @@ class ApprovalPropertiesTest {
 
     /** Guards against the property above passing vacuously. */
     @Property(tries = 200)
-    void enoughPeopleAlwaysGetItApproved(@ForAll("events") List<Event> events) {
+    void enoughEligibleVotesAlwaysApprove(@ForAll("events") List<Event> events) {
         Story story = new Story();
         events.stream()
                 .filter(event -> event.kind() != Kind.NO && event.kind() != Kind.MINUTE)
-                .forEach(story::happens);
+                .forEach(story::apply);
         story.town.group("ops", "alice", "bob");
         story.yes("alice", 0);
         story.yes("bob", 0);

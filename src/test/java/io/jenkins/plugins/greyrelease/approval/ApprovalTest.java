@@ -20,7 +20,8 @@ class ApprovalTest {
     }
 
     private static Approval ask(ApprovalRules rules) {
-        return Approval.ask("a1", "Go on?", rules, FIRST, Town.DAWN, Optional.of(Town.DAWN.plus(Duration.ofHours(1))));
+        return Approval.ask(
+                "a1", "Go on?", rules, FIRST, Town.START, Optional.of(Town.START.plus(Duration.ofHours(1))));
     }
 
     private static List<String> notes(Approval approval) {
@@ -28,7 +29,7 @@ class ApprovalTest {
     }
 
     @Test
-    void aQuorumIsAsManyDifferentPeople() {
+    void quorumRequiresDistinctUsers() {
         Approval one = ask(two()).vote(town.yes("alice", FIRST), town);
         assertThat(one.outcome()).isEqualTo(new ApprovalOutcome.Open(1, 2, Optional.empty()));
 
@@ -39,7 +40,7 @@ class ApprovalTest {
     }
 
     @Test
-    void onePersonIsOneVoteHoweverTheNameIsWritten() {
+    void userCountsOnceRegardlessOfNameCase() {
         Approval twice = ask(two()).vote(town.yes("alice", FIRST), town).vote(town.yes("Alice", FIRST), town);
 
         assertThat(twice.outcome()).isEqualTo(new ApprovalOutcome.Open(1, 2, Optional.empty()));
@@ -47,10 +48,10 @@ class ApprovalTest {
     }
 
     @Test
-    void whereAnAuthorIsUnknownOneMorePersonHasToSayYes() {
+    void unknownAuthorRequiresOneExtraVote() {
         town.unknownAuthors.add("Eve <eve@corp.example> is no known user here");
         Approval two = ask(two())
-                .look(Town.DAWN, town)
+                .recount(Town.START, town)
                 .vote(town.yes("alice", FIRST), town)
                 .vote(town.yes("bob", FIRST), town);
 
@@ -61,7 +62,7 @@ class ApprovalTest {
                                 + " <eve@corp.example> is no known user here",
                         "alice said yes (page): 1 of 3",
                         "bob said yes (page): 2 of 3");
-        assertThat(two.rebound(SECOND, Town.DAWN).outcome())
+        assertThat(two.withSubject(SECOND, Town.START).outcome())
                 .isEqualTo(new ApprovalOutcome.Open(0, 3, Optional.empty()));
         assertThat(two.vote(town.yes("carol", FIRST), town).outcome()).isInstanceOf(ApprovalOutcome.Approved.class);
         ApprovalRules together = new ApprovalRules(List.of("ops"), 1, false, Map.of(), false, Optional.empty());
@@ -71,15 +72,16 @@ class ApprovalTest {
     }
 
     @Test
-    void onceTheAuthorIsKnownTheQuorumIsEnough() {
+    void quorumSufficesOnceTheAuthorIsKnown() {
         town.unknownAuthors.add("Eve <eve@corp.example> is no known user here");
         Approval two = ask(two()).vote(town.yes("alice", FIRST), town).vote(town.yes("bob", FIRST), town);
         town.unknownAuthors.clear();
-        assertThat(two.look(town.now, town).outcome()).isEqualTo(new ApprovalOutcome.Approved(List.of("alice", "bob")));
+        assertThat(two.recount(town.now, town).outcome())
+                .isEqualTo(new ApprovalOutcome.Approved(List.of("alice", "bob")));
     }
 
     @Test
-    void whoStartedTheRunMaySayNoButNotYes() {
+    void runInitiatorMayRejectButNotApprove() {
         town.involved.put("alice", "started the run");
 
         Approval approval = ask(two()).vote(town.yes("alice", FIRST), town);
@@ -87,7 +89,7 @@ class ApprovalTest {
         assertThat(notes(approval))
                 .containsExactly("alice said yes (page), which does not count: alice started the run, and duties"
                         + " are separate");
-        assertThat(approval.vote(town.no("alice", "wrong day", FIRST), town).words())
+        assertThat(approval.vote(town.no("alice", "wrong day", FIRST), town).describe())
                 .isEqualTo("rejected by alice: wrong day");
         ApprovalRules together = new ApprovalRules(List.of("ops"), 1, false, Map.of(), false, Optional.empty());
         assertThat(ask(together).vote(town.yes("alice", FIRST), town).outcome())
@@ -95,19 +97,19 @@ class ApprovalTest {
     }
 
     @Test
-    void whoIsNoApproverCountsNeitherWayButMayStopWhoeverMayStopTheRun() {
+    void nonApproverMayRejectOnlyWithAbortPermission() {
         Approval asked = ask(two());
         assertThat(asked.vote(town.yes("eve", FIRST), town).votes()).isEmpty();
         assertThat(asked.vote(town.no("eve", "", FIRST), town).outcome().closed())
                 .isFalse();
         town.mayStop.add("eve");
-        assertThat(asked.vote(town.no("eve", "", FIRST), town).words()).isEqualTo("rejected by eve");
+        assertThat(asked.vote(town.no("eve", "", FIRST), town).describe()).isEqualTo("rejected by eve");
     }
 
     @Test
-    void aRoleThatWasLostTakesTheVoteAlong() {
+    void revokedRoleInvalidatesTheVote() {
         Approval one = ask(two()).vote(town.yes("alice", FIRST), town);
-        town.loses("alice");
+        town.revokeGroups("alice");
 
         Approval two = one.vote(town.yes("bob", FIRST), town);
         assertThat(two.outcome()).isEqualTo(new ApprovalOutcome.Open(1, 2, Optional.empty()));
@@ -117,7 +119,7 @@ class ApprovalTest {
     }
 
     @Test
-    void aRoleThatCameAfterTheVoteDoesNotMakeItCount() {
+    void roleGrantedLaterDoesNotValidateTheVote() {
         Approval early = ask(two()).vote(town.yes("dave", FIRST), town);
         town.group("ops", "dave");
 
@@ -126,10 +128,10 @@ class ApprovalTest {
     }
 
     @Test
-    void votesForAnotherBatchDoNotCountAndTheRecordSaysSo() {
+    void votesForAnotherBatchAreRecordedAsNotCounted() {
         Approval moved = ask(two())
                 .vote(town.yes("alice", FIRST), town)
-                .rebound(SECOND, town.now)
+                .withSubject(SECOND, town.now)
                 .vote(town.yes("bob", FIRST), town)
                 .vote(town.yes("carol", SECOND), town);
 
@@ -144,7 +146,7 @@ class ApprovalTest {
     }
 
     @Test
-    void everyPartOfTheBallotBindsAVote() {
+    void voteMustMatchEveryFieldOfTheSubject() {
         List<VoteSubject> others = List.of(
                 new VoteSubject("r2", "cart", "a1b2", "cart@sha256:1", "1/3", "gd9-a"),
                 new VoteSubject("r1", "shop", "a1b2", "cart@sha256:1", "1/3", "gd9-a"),
@@ -162,7 +164,7 @@ class ApprovalTest {
     }
 
     @Test
-    void aDelegateStandsForOneApproverWhoHasNotVoted() {
+    void delegateRepresentsOneApproverWhoHasNotVoted() {
         ApprovalRules rules =
                 new ApprovalRules(List.of("alice", "bob"), 2, true, Map.of("bob", "dave"), false, Optional.empty());
         Approval asked = ask(rules);
@@ -182,7 +184,7 @@ class ApprovalTest {
     }
 
     @Test
-    void whoIsNotAdmittedHereHasNoVoteAndNoDelegate() {
+    void userWhoIsNotAdmittedCannotVoteOrDelegate() {
         ApprovalRules rules = new ApprovalRules(
                 List.of("alice", "bob", "carol"),
                 1,
@@ -205,34 +207,34 @@ class ApprovalTest {
     void aLaterVoteOfTheSamePersonReplacesTheEarlierOne() {
         Approval turned =
                 ask(two()).vote(town.yes("alice", FIRST), town).vote(town.no("alice", "saw errors", FIRST), town);
-        assertThat(turned.words()).isEqualTo("rejected by alice: saw errors");
+        assertThat(turned.describe()).isEqualTo("rejected by alice: saw errors");
     }
 
     @Test
-    void aCommentMayBeNeededToSayYesButNotToSayNo() {
+    void requiredCommentAppliesOnlyToApprovingVotes() {
         ApprovalRules rules = new ApprovalRules(List.of("ops"), 1, false, Map.of(), true, Optional.empty());
         Approval bare = ask(rules).vote(town.yes("alice", FIRST), town);
         assertThat(notes(bare)).last().asString().endsWith("which does not count: a comment is needed");
-        assertThat(bare.vote(town.vote("alice", true, "CHG-1", FIRST), town).words())
+        assertThat(bare.vote(town.vote("alice", true, "CHG-1", FIRST), town).describe())
                 .isEqualTo("approved by alice");
-        assertThat(bare.vote(town.no("bob", "", FIRST), town).words()).isEqualTo("rejected by bob");
+        assertThat(bare.vote(town.no("bob", "", FIRST), town).describe()).isEqualTo("rejected by bob");
     }
 
     @Test
-    void afterTheDeadlineNothingCounts() {
+    void votesAfterTheDeadlineDoNotCount() {
         Approval one = ask(two()).vote(town.yes("alice", FIRST), town);
-        town.now = Town.DAWN.plus(Duration.ofHours(1));
+        town.now = Town.START.plus(Duration.ofHours(1));
 
         Approval late = one.vote(town.yes("bob", FIRST), town);
         assertThat(late.outcome()).isEqualTo(new ApprovalOutcome.TimedOut(1, 2));
-        assertThat(late.words()).isEqualTo("only 1 of 2 approved it in time");
+        assertThat(late.describe()).isEqualTo("only 1 of 2 approved it in time");
         assertThat(late.vote(town.yes("carol", FIRST), town).outcome()).isEqualTo(new ApprovalOutcome.TimedOut(1, 2));
     }
 
     @Test
-    void whatIsClosedStaysAndLateVotesAreNoted() {
+    void closedOutcomeIsFinalAndLateVotesAreNoted() {
         Approval withdrawn = ask(two()).withdrawn(Message.plain("the run was stopped"), town.now);
-        Approval voted = withdrawn.vote(town.yes("alice", FIRST), town).rebound(SECOND, town.now);
+        Approval voted = withdrawn.vote(town.yes("alice", FIRST), town).withSubject(SECOND, town.now);
 
         assertThat(voted.outcome()).isEqualTo(new ApprovalOutcome.Withdrawn(Message.plain("the run was stopped")));
         assertThat(notes(voted)).last().isEqualTo("alice said yes (page), too late: it is withdrawn");
@@ -242,34 +244,34 @@ class ApprovalTest {
     void votesWaitForTheReleaseWindowAndAreCountedAgainWhenItOpens() {
         ApprovalWindow window = ApprovalWindow.of("FREQ=DAILY;BYHOUR=9", Duration.ofHours(2), "UTC");
         ApprovalRules rules = new ApprovalRules(List.of("ops"), 1, false, Map.of(), false, Optional.of(window));
-        Approval asked = Approval.ask("a1", "Go on?", rules, FIRST, Town.DAWN, Optional.empty());
+        Approval asked = Approval.ask("a1", "Go on?", rules, FIRST, Town.START, Optional.empty());
 
         Approval early = asked.vote(town.yes("alice", FIRST), town);
         assertThat(notes(early))
                 .containsExactly("alice said yes (page): 1 of 1, waits for the release window, which opens at"
                         + " 2026-01-05T09:00:00Z");
-        assertThat(early.look(Town.DAWN.plus(Duration.ofHours(1)), town).outcome())
+        assertThat(early.recount(Town.START.plus(Duration.ofHours(1)), town).outcome())
                 .isEqualTo(new ApprovalOutcome.Approved(List.of("alice")));
-        town.loses("alice");
-        assertThat(early.look(Town.DAWN.plus(Duration.ofHours(1)), town).outcome())
+        town.revokeGroups("alice");
+        assertThat(early.recount(Town.START.plus(Duration.ofHours(1)), town).outcome())
                 .isEqualTo(new ApprovalOutcome.Open(0, 1, Optional.empty()));
     }
 
     @Test
-    void theRecordIsTheSameAfterItWasWrittenAndRead() {
+    void recordSurvivesJsonRoundTrip() {
         ApprovalWindow window = ApprovalWindow.of("FREQ=DAILY;BYHOUR=9", Duration.ofMinutes(90), "Europe/Berlin");
         ApprovalRules rules =
                 new ApprovalRules(List.of("ops"), 2, true, Map.of("bob", "dave"), true, Optional.of(window));
         Approval asked = ask(rules);
         Approval voted = asked.vote(town.vote("alice", true, "a \"good\" one", FIRST), town)
                 .vote(town.yes("eve", FIRST), town)
-                .rebound(SECOND, town.now);
+                .withSubject(SECOND, town.now);
         List<Approval> all = List.of(
                 asked,
                 voted,
                 voted.withdrawn(Message.of("briefing.step-stopped", "the step was stopped"), town.now),
                 voted.vote(town.no("bob", "no", SECOND), town),
-                voted.look(Town.DAWN.plus(Duration.ofHours(1)), town),
+                voted.recount(Town.START.plus(Duration.ofHours(1)), town),
                 ask(two()).vote(town.yes("alice", FIRST), town).vote(town.yes("bob", FIRST), town));
         for (Approval each : all) {
             assertThat(ApprovalJson.read(ApprovalJson.write(each))).isEqualTo(each);
@@ -277,8 +279,8 @@ class ApprovalTest {
     }
 
     @Test
-    void recordsOfEarlierVersionsTellByTheirWordsWhichQuestionIsAsked() {
-        Approval moved = ask(two()).vote(town.yes("alice", FIRST), town).rebound(SECOND, town.now);
+    void format1RecordsDeriveTheRoundFromNoteText() {
+        Approval moved = ask(two()).vote(town.yes("alice", FIRST), town).withSubject(SECOND, town.now);
         String earlier = ApprovalJson.write(moved)
                 .replace(",\"changed\":true", "")
                 .replaceAll(",\"code\":\"[^\"]*\"", "")

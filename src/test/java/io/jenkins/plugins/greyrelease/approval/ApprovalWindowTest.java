@@ -17,44 +17,44 @@ class ApprovalWindowTest {
 
     /** 2026-11-19 is a Thursday, and Berlin is at UTC+1. */
     @Test
-    void itIsOpenFromItsStartForItsLengthInItsOwnTime() {
-        assertThat(OFFICE.open(at("2026-11-19T07:59:59Z"))).isFalse();
-        assertThat(OFFICE.open(at("2026-11-19T08:00:00Z"))).isTrue();
-        assertThat(OFFICE.open(at("2026-11-19T15:59:59Z"))).isTrue();
-        assertThat(OFFICE.open(at("2026-11-19T16:00:00Z"))).isFalse();
-        assertThat(OFFICE.open(at("2026-11-20T10:00:00Z"))).as("a Friday").isFalse();
+    void windowIsOpenForItsLengthInItsTimeZone() {
+        assertThat(OFFICE.isOpen(at("2026-11-19T07:59:59Z"))).isFalse();
+        assertThat(OFFICE.isOpen(at("2026-11-19T08:00:00Z"))).isTrue();
+        assertThat(OFFICE.isOpen(at("2026-11-19T15:59:59Z"))).isTrue();
+        assertThat(OFFICE.isOpen(at("2026-11-19T16:00:00Z"))).isFalse();
+        assertThat(OFFICE.isOpen(at("2026-11-20T10:00:00Z"))).as("a Friday").isFalse();
     }
 
     @Test
-    void afterThursdayItOpensOnMondayAndInSummerAnHourEarlierByTheWorldsClock() {
-        assertThat(OFFICE.opens(at("2026-11-19T16:30:00Z"))).contains(at("2026-11-23T08:00:00Z"));
-        assertThat(OFFICE.opens(at("2026-07-16T16:30:00Z"))).contains(at("2026-07-20T07:00:00Z"));
-        assertThat(OFFICE.opens(at("2026-11-19T10:00:00Z"))).contains(at("2026-11-19T10:00:00Z"));
+    void nextOpeningSkipsToMondayAndFollowsDaylightSaving() {
+        assertThat(OFFICE.nextOpening(at("2026-11-19T16:30:00Z"))).contains(at("2026-11-23T08:00:00Z"));
+        assertThat(OFFICE.nextOpening(at("2026-07-16T16:30:00Z"))).contains(at("2026-07-20T07:00:00Z"));
+        assertThat(OFFICE.nextOpening(at("2026-11-19T10:00:00Z"))).contains(at("2026-11-19T10:00:00Z"));
     }
 
     @Test
-    void aRuleWithoutAnHourBeginsAtMidnight() {
+    void ruleWithoutAnHourStartsAtMidnight() {
         ApprovalWindow fridays = ApprovalWindow.of("FREQ=WEEKLY;BYDAY=FR", Duration.ofDays(1), "UTC");
-        assertThat(fridays.opens(at("2026-11-19T10:00:00Z"))).contains(at("2026-11-20T00:00:00Z"));
-        assertThat(fridays.open(at("2026-11-20T23:59:59Z"))).isTrue();
+        assertThat(fridays.nextOpening(at("2026-11-19T10:00:00Z"))).contains(at("2026-11-20T00:00:00Z"));
+        assertThat(fridays.isOpen(at("2026-11-20T23:59:59Z"))).isTrue();
     }
 
     @Test
-    void aRuleThatHasEndedOpensNeverAgain() {
+    void expiredRuleNeverOpens() {
         ApprovalWindow once = ApprovalWindow.of("FREQ=DAILY;UNTIL=20260101T000000Z", Duration.ofHours(1), "UTC");
-        assertThat(once.opens(at("2026-11-19T10:00:00Z"))).isEmpty();
-        assertThat(once.open(at("2026-11-19T00:10:00Z"))).isFalse();
+        assertThat(once.nextOpening(at("2026-11-19T10:00:00Z"))).isEmpty();
+        assertThat(once.isOpen(at("2026-11-19T00:10:00Z"))).isFalse();
     }
 
     @Test
     void windowsThatOverlapAreOpenThroughout() {
         ApprovalWindow all = ApprovalWindow.of("FREQ=DAILY", Duration.ofHours(30), "UTC");
-        assertThat(all.open(at("2026-11-19T00:00:00Z"))).isTrue();
-        assertThat(all.open(at("2026-11-19T23:59:59Z"))).isTrue();
+        assertThat(all.isOpen(at("2026-11-19T00:00:00Z"))).isTrue();
+        assertThat(all.isOpen(at("2026-11-19T23:59:59Z"))).isTrue();
     }
 
     @Test
-    void whatIsNoWindowIsRefusedWithWhatIsAllowed() {
+    void invalidWindowIsRejectedWithTheAllowedValues() {
         Duration hour = Duration.ofHours(1);
         assertThatThrownBy(() -> ApprovalWindow.of("every monday", hour, "UTC"))
                 .hasMessageContaining("'every monday' is no recurrence rule of RFC 5545, such as 'FREQ=WEEKLY;");

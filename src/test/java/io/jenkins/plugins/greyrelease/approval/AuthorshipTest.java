@@ -30,25 +30,25 @@ class AuthorshipTest {
     }
 
     /** Treats commit authors whose names start with a lower-case letter as known users. */
-    private static Authorship of(SourceHistory trail) {
+    private static Authorship of(SourceHistory history) {
         return Authorship.of(
-                trail,
+                history,
                 person -> Character.isLowerCase(person.name().charAt(0))
                         ? new Identity(Set.of(person.name()), true)
                         : new Identity(Set.of(), false));
     }
 
-    private static SourceHistory trail(
+    private static SourceHistory sourceHistory(
             List<CommitHistory> checkouts, List<String> running, Optional<List<LoggedCommit>> logged) {
         return new SourceHistory(checkouts, running, logged, Optional.empty());
     }
 
     private static Authorship since(String running, CommitHistory... checkouts) {
-        return of(trail(List.of(checkouts), List.of(running), Optional.empty()));
+        return of(sourceHistory(List.of(checkouts), List.of(running), Optional.empty()));
     }
 
     @Test
-    void authorsAreThoseOfWhatDoesNotRunYet() {
+    void authorsComeFromUndeployedCommits() {
         CommitHistory history = cart(
                 commit("c3", "eve", "c2"),
                 commit("c2", "alice", "c1"),
@@ -60,7 +60,7 @@ class AuthorshipTest {
     }
 
     @Test
-    void whatABranchBroughtIsNewAndItsMergeMakesNobodyAnAuthor() {
+    void branchCommitsCountButTheMergeCommitDoesNot() {
         CommitHistory history = cart(
                 commit("m", "lead", "b", "f"), commit("f", "eve", "a"), commit("b", "alice", "a"), commit("a", "bob"));
         assertThat(since("b", history).users()).containsOnlyKeys("eve");
@@ -68,7 +68,7 @@ class AuthorshipTest {
     }
 
     @Test
-    void ofASquashMergeThePlatformIsNoAuthorButAllWhoWroteItAre() {
+    void squashMergeCountsCoAuthorsButNotThePlatform() {
         Commit squash = new Commit("c1", List.of("c0"), person("eve"), GITHUB, List.of(person("alice")));
         assertThat(since("c0", cart(squash, commit("c0", "bob"))))
                 .isEqualTo(new Authorship(Map.of("eve", committed("c1"), "alice", committed("c1")), List.of()));
@@ -78,7 +78,7 @@ class AuthorshipTest {
     }
 
     @Test
-    void whoeverIsNoUserIsSaidByName() {
+    void unknownAuthorIsReportedByName() {
         Authorship found =
                 since("c0", cart(commit("c2", "Eve", "c1"), commit("c1", "alice", "c0"), commit("c0", "Bob")));
         assertThat(found.users()).containsOnlyKeys("alice");
@@ -86,16 +86,16 @@ class AuthorshipTest {
     }
 
     @Test
-    void whoeverItMayBeHasToDoWithItAlsoWhereNobodyIsSure() {
-        SourceHistory trail =
-                trail(List.of(cart(commit("c1", "eve", "c0"), commit("c0", "bob"))), List.of("c0"), Optional.empty());
-        Authorship found = Authorship.of(trail, person -> new Identity(Set.of("eve", "evelyn"), false));
+    void allCandidatesOfAnUncertainMatchCountAsAuthors() {
+        SourceHistory history = sourceHistory(
+                List.of(cart(commit("c1", "eve", "c0"), commit("c0", "bob"))), List.of("c0"), Optional.empty());
+        Authorship found = Authorship.of(history, person -> new Identity(Set.of("eve", "evelyn"), false));
         assertThat(found.users()).containsOnlyKeys("eve", "evelyn");
         assertThat(Message.texts(found.unknown())).containsExactly("eve <eve@corp.example> is no known user here");
     }
 
     @Test
-    void whereTheCheckoutDoesNotReachBackOnlyTheNewestAuthorIsKnown() {
+    void shallowCheckoutYieldsOnlyTheNewestAuthor() {
         Authorship found = since("c0", cart(commit("c2", "eve", "c1"), commit("c1", "alice", "c0")));
         assertThat(found.users()).containsOnlyKeys("eve");
         assertThat(Message.texts(found.unknown()))
@@ -110,26 +110,26 @@ class AuthorshipTest {
     }
 
     @Test
-    void whatRunsInOneClusterMayBeOlderThanInAnother() {
+    void authorsCountFromTheOldestDeployedCommit() {
         CommitHistory history = cart(commit("c2", "eve", "c1"), commit("c1", "alice", "c0"), commit("c0", "bob"));
-        assertThat(of(trail(List.of(history), List.of("c1", "c0"), Optional.empty()))
+        assertThat(of(sourceHistory(List.of(history), List.of("c1", "c0"), Optional.empty()))
                         .users())
                 .containsOnlyKeys("eve", "alice");
     }
 
     @Test
-    void whereNoReleaseNotedACommitCompleteChangelogsSayWhichAreNew() {
+    void changelogIdentifiesNewCommitsIfNoDeployedCommitIsKnown() {
         CommitHistory history = cart(commit("c2", "eve", "c1"), commit("c1", "alice", "c0"), commit("c0", "bob"));
         List<LoggedCommit> logged = List.of(new LoggedCommit("c2", Optional.of("noreply")));
-        assertThat(of(trail(List.of(history), List.of(), Optional.of(logged))))
+        assertThat(of(sourceHistory(List.of(history), List.of(), Optional.of(logged))))
                 .isEqualTo(new Authorship(Map.of("eve", committed("c2")), List.of()));
-        assertThat(Message.texts(
-                        of(trail(List.of(history), List.of(), Optional.empty())).unknown()))
+        assertThat(Message.texts(of(sourceHistory(List.of(history), List.of(), Optional.empty()))
+                        .unknown()))
                 .containsExactly("which commit of " + SOURCE + " runs now is not known");
     }
 
     @Test
-    void anImageThatWasMadeFromSomethingElseHasUnknownAuthors() {
+    void imageBuiltFromAnotherCommitHasUnknownAuthors() {
         CommitHistory history = cart(commit("c2", "eve", "c1"), commit("c1", "alice", "c0"));
         List<CommitHistory> checkouts = List.of(history);
         assertThat(of(new SourceHistory(checkouts, List.of("c1"), Optional.empty(), Optional.of("x1"))))
@@ -149,21 +149,21 @@ class AuthorshipTest {
     }
 
     @Test
-    void withoutGitJenkinsChangelogsTell() {
+    void jenkinsChangelogIsUsedWithoutGit() {
         List<LoggedCommit> logged =
                 List.of(new LoggedCommit("12", Optional.of("eve")), new LoggedCommit("11", Optional.empty()));
-        assertThat(of(trail(List.of(), List.of(), Optional.of(logged))))
+        assertThat(of(sourceHistory(List.of(), List.of(), Optional.of(logged))))
                 .isEqualTo(new Authorship(
                         Map.of("eve", committed("12")),
                         List.of(Message.of(
                                 "briefing.unknown-author", "{0} is no known user here", "who committed 11"))));
-        assertThat(Message.texts(
-                        of(trail(List.of(), List.of("c1"), Optional.empty())).unknown()))
+        assertThat(Message.texts(of(sourceHistory(List.of(), List.of("c1"), Optional.empty()))
+                        .unknown()))
                 .containsExactly("what is released was checked out neither in this run nor in one that started it");
     }
 
     @Test
-    void whatCouldNotBeReadIsSaid() {
+    void unreadableHistoryIsReported() {
         CommitHistory broken = new CommitHistory(SOURCE, "", List.of(), "the disk is gone");
         assertThat(Message.texts(since("c0", broken).unknown()))
                 .containsExactly("the commits of " + SOURCE + " could not be read: the disk is gone");

@@ -24,7 +24,8 @@ class ChineseNotesTest {
 
     private Approval ask(boolean comment) {
         ApprovalRules rules = new ApprovalRules(List.of("ops"), 2, true, Map.of(), comment, Optional.empty());
-        return Approval.ask("a1", "Go on?", rules, FIRST, Town.DAWN, Optional.of(Town.DAWN.plus(Duration.ofHours(1))));
+        return Approval.ask(
+                "a1", "Go on?", rules, FIRST, Town.START, Optional.of(Town.START.plus(Duration.ofHours(1))));
     }
 
     /** Fails on any untranslated part of a sentence, which would remain in English. */
@@ -36,7 +37,7 @@ class ChineseNotesTest {
     }
 
     @Test
-    void whyAVoteDoesNotCount() {
+    void objectionsAreTranslated() {
         town.involved.put("alice", Message.of("briefing.started-run", "started the run"));
         town.involved.put("bob", Message.of("briefing.started-upstream", "started the run that started this one"));
         town.involved.put("carol", Message.of("briefing.committed", "committed {0}", "3f9a0b1"));
@@ -53,14 +54,14 @@ class ChineseNotesTest {
     }
 
     @Test
-    void whatBecomesOfVotes() {
+    void voteAndOutcomeNotesAreTranslated() {
         Approval one = ask(false).vote(town.yes("alice", FIRST), town).vote(town.yes("alice", FIRST), town);
-        assertChinese(one.takenBack("page", "comment deleted", town.now, town));
-        assertChinese(one.rebound(SECOND, town.now).seen("Jira OPS-1", town.now, town.now));
+        assertChinese(one.withdrawVote("page", "comment deleted", town.now, town));
+        assertChinese(one.withSubject(SECOND, town.now).shownIn("Jira OPS-1", town.now, town.now));
         assertChinese(one.vote(town.yes("bob", FIRST), town).vote(town.no("carol", "", FIRST), town));
         assertChinese(one.vote(town.no("bob", "wrong day", FIRST), town));
         assertChinese(one.withdrawn(Message.of("briefing.step-stopped", "the step was stopped"), town.now));
-        town.loses("alice");
-        assertChinese(one.look(town.now, town));
+        town.revokeGroups("alice");
+        assertChinese(one.recount(town.now, town));
     }
 }

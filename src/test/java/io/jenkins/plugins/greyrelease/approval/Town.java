@@ -14,7 +14,7 @@ import java.util.TreeSet;
 
 /** A fake approver directory whose users can gain and lose roles, with a clock for their votes. */
 public final class Town implements ApproverDirectory {
-    static final Instant DAWN = Instant.parse("2026-01-05T08:00:00Z");
+    static final Instant START = Instant.parse("2026-01-05T08:00:00Z");
 
     public final Map<String, Set<String>> groups = new TreeMap<>();
     public final Map<String, Object> involved = new TreeMap<>();
@@ -22,7 +22,7 @@ public final class Town implements ApproverDirectory {
     public final Set<String> strangers = new TreeSet<>();
     public final List<Object> unknownAuthors = new ArrayList<>();
     public final Set<String> outside = new TreeSet<>();
-    Instant now = DAWN;
+    Instant now = START;
 
     /** Adds the users to a group. */
     public Town group(String group, String... people) {
@@ -32,7 +32,7 @@ public final class Town implements ApproverDirectory {
         return this;
     }
 
-    void loses(String person) {
+    void revokeGroups(String person) {
         groups.remove(key(person));
     }
 

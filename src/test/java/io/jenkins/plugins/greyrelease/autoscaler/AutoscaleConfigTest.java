@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class AutoscaleConfigTest {
 
     @Test
-    void anAppHasBoundsAndPolicies() {
+    void parsesBoundsAndPolicies() {
         AutoscaleConfig config = AutoscaleConfig.read("autoscale.yaml", """
             prometheus: http://prometheus:9090/
             apps:
@@ -28,7 +28,7 @@ class AutoscaleConfigTest {
                   - memory: 1Gi
                   - {name: requests, query: 'sum(rate(requests[1m]))', target: 50}
             """);
-        assertThat(config.every()).isEqualTo(Duration.ofSeconds(15));
+        assertThat(config.interval()).isEqualTo(Duration.ofSeconds(15));
         assertThat(config.apps())
                 .containsExactly(new AutoscaledApp(
                         "shop",
@@ -46,7 +46,7 @@ class AutoscaleConfigTest {
     }
 
     @Test
-    void everythingThatIsWrongIsSaidTogetherWithItsLine() {
+    void allErrorsAreReportedWithLineNumbers() {
         BadArgumentsException bad =
                 catchThrowableOfType(BadArgumentsException.class, () -> AutoscaleConfig.read("a.yaml", """
                     every: soon

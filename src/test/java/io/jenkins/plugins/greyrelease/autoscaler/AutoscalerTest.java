@@ -53,7 +53,7 @@ class AutoscalerTest {
                 fleet.fleet(),
                 time,
                 length -> String.format("%0" + length + "d", ++ids),
-                MetricQueries.unanswered("there is none"),
+                MetricQueries.unavailable("there is none"),
                 log::add);
     }
 
@@ -94,7 +94,7 @@ class AutoscalerTest {
     }
 
     @Test
-    void itFollowsTheLoadAndSaysWhyWithFigures() {
+    void followsTheLoadAndLogsTheMetrics() {
         started();
         time.advance(Duration.ofMinutes(1));
         assertThat(replicas()).isEqualTo(10);
@@ -111,14 +111,14 @@ class AutoscalerTest {
     }
 
     @Test
-    void whatIsSaidOnceIsNotSaidAtEveryLook() {
+    void unchangedDecisionIsLoggedOnce() {
         started();
         time.advance(Duration.ofMinutes(10));
         assertThat(log).hasSize(1).first().asString().contains("10 pods stay");
     }
 
     @Test
-    void podsWithoutAMetricsServerAreLeftAloneAndItSaysSo() {
+    void missingMetricsServerIsLoggedAndNothingIsScaled() {
         cluster.server().podMetrics(null);
         started();
         time.advance(Duration.ofMinutes(1));
@@ -127,7 +127,7 @@ class AutoscalerTest {
     }
 
     @Test
-    void whileAReleaseIsUnderWayItStandsStill() {
+    void doesNotScaleDuringARelease() {
         started();
         time.advance(Duration.ofMinutes(1));
         label("\"r7k2m\"");
@@ -141,7 +141,7 @@ class AutoscalerTest {
     }
 
     @Test
-    void anotherAutoscalerIsNeverFought() {
+    void doesNotScaleAnAppThatHasAnHpa() {
         cluster.server().create("someone", Kind.HPA, HpaSamples.averageValue("cart", 10, 12));
         started();
         load(2500);
@@ -165,7 +165,7 @@ class AutoscalerTest {
     }
 
     @Test
-    void ofTwoProcessesOneScalesAndTheOtherTakesOverWhenItDies() {
+    void standbyProcessTakesOverWhenTheLeaderStops() {
         AutoscaleService first = started();
         time.advance(Duration.ofSeconds(20));
         started();
@@ -181,7 +181,7 @@ class AutoscalerTest {
     }
 
     @Test
-    void somebodyElsesNumberIsNotOverwrittenUnseen() {
+    void scalingContinuesFromAnExternalReplicaChange() {
         started();
         time.advance(Duration.ofMinutes(1));
         cluster.server().scale("someone", Kind.DEPLOYMENT, "shop", "cart", 12);
@@ -208,7 +208,7 @@ class AutoscalerTest {
     }
 
     @Test
-    void stoppedItLeavesNoLease() {
+    void stopDeletesTheLease() {
         AutoscaleService service = started();
         time.advance(Duration.ofMinutes(1));
         assertThat(cluster.server().list(Kind.LEASE, "shop", null)).hasSize(1);
@@ -218,7 +218,7 @@ class AutoscalerTest {
     }
 
     @Test
-    void anAppInAnUnknownClusterIsRefused() {
+    void appInAnUnknownClusterIsRejected() {
         AutoscaledApp app =
                 new AutoscaledApp("shop", "cart", List.of("gd10"), ScalingRules.within(2, 30), List.of(CPU));
         assertThatThrownBy(() -> new AutoscaleService(
@@ -226,13 +226,13 @@ class AutoscalerTest {
                         fleet.fleet(),
                         time,
                         n -> "x",
-                        MetricQueries.unanswered("there is none"),
+                        MetricQueries.unavailable("there is none"),
                         log::add))
                 .hasMessageContaining("gd10");
     }
 
     @Test
-    void theRightsOfTheExampleAreEnoughAndAllOfThemAreNeeded() {
+    void exampleRbacRulesAreSufficientAndMinimal() {
         Granted granted = new Granted("autoscale.yaml").in(cluster.server(), "shop");
         AutoscaleService service = started();
         time.advance(Duration.ofMinutes(1));
@@ -241,6 +241,6 @@ class AutoscalerTest {
         assertThat(replicas()).as(log::toString).isEqualTo(15);
         service.stop();
         time.advance(Duration.ofSeconds(5));
-        granted.assertAllOfItIsNeeded();
+        granted.assertAllPermissionsUsed();
     }
 }

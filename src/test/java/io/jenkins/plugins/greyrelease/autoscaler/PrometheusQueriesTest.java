@@ -68,14 +68,14 @@ class PrometheusQueriesTest {
     }
 
     @Test
-    void aServerIsAskedForTheQueryAndItsSeriesAreAddedUp() {
+    void sendsTheQueryAndSumsItsSeries() {
         assertThat(read()).isEqualTo(SUM);
         assertThat(queries)
                 .containsExactly("query=sum(rate(x{app=\"cart\"}[1m]))&partial_response=false&deny_partial_response=1");
     }
 
     @Test
-    void aServerThatRefusesOrIsNotThereIsAFailedReading() {
+    void errorResponseOrUnreachableServerGivesAFailedReading() {
         statuses.add(400);
         assertThat(failure(returning("{\"error\":\"parse error\"}"))).contains("400", "parse error");
         server.stop(0);
@@ -107,7 +107,7 @@ class PrometheusQueriesTest {
     }
 
     @Test
-    void whatIsNoFigureIsAFailedReading() {
+    void unusableResultGivesAFailedReading() {
         assertThat(failure(returning("{\"data\":{\"resultType\":\"vector\",\"result\":[]}}")))
                 .contains("no series");
         assertThat(failure(returning("{\"data\":{\"resultType\":\"scalar\",\"result\":[1,\"NaN\"]}}")))
@@ -141,6 +141,6 @@ class PrometheusQueriesTest {
 
     private static String failure(MetricReading reading) {
         assertThat(reading).isInstanceOf(MetricReading.Failed.class);
-        return ((MetricReading.Failed) reading).why();
+        return ((MetricReading.Failed) reading).reason();
     }
 }

@@ -44,7 +44,7 @@ class ScalingTest {
     }
 
     @Test
-    void aStepUpWaitsForItsCoolDownUnlessTheLoadIsFarAboveTheTarget() {
+    void scaleUpWaitsForItsCooldownUnlessLoadExceedsPanic() {
         assertThat(Scaling.decide(10, RULES, List.of(cpu(1110)), up(2), NOW))
                 .isEqualTo(new Stay(10, "10 pods stay, 12 in 60 s (cool-down): cpu 1110 of 100 a pod = 12"));
         assertThat(Scaling.decide(10, RULES, List.of(cpu(1110)), up(3), NOW))
@@ -55,13 +55,13 @@ class ScalingTest {
     }
 
     @Test
-    void withoutPanicEvenAFloodWaits() {
+    void loadSpikeWaitsForTheCooldownIfPanicIsDisabled() {
         ScalingRules calm = new ScalingRules(2, 40, Duration.ofMinutes(3), Duration.ofMinutes(5), 0.05, 0);
         assertThat(Scaling.decide(10, calm, List.of(cpu(9000)), up(1), NOW)).isInstanceOf(Stay.class);
     }
 
     @Test
-    void aStepDownWaitsAfterTheLastStepEitherWay() {
+    void scaleDownWaitsAfterAChangeInEitherDirection() {
         assertThat(Scaling.decide(10, RULES, List.of(cpu(620)), up(4), NOW)).isInstanceOf(Stay.class);
         assertThat(Scaling.decide(10, RULES, List.of(cpu(620)), down(4), NOW)).isInstanceOf(Stay.class);
         assertThat(Scaling.decide(10, RULES, List.of(cpu(620)), up(5), NOW).replicas())
@@ -72,14 +72,14 @@ class ScalingTest {
     }
 
     @Test
-    void theBestOfSeveralPoliciesWins() {
+    void policyWithTheHighestResultWins() {
         MetricReading queue = MetricReading.whole("queue", 30, 420);
         assertThat(decide(cpu(1110), queue))
                 .isEqualTo(new Scale(10, 14, "10 -> 14 pods: cpu 1110 of 100 a pod = 12, queue 420 of 30 a pod = 14"));
     }
 
     @Test
-    void podsThatSayNothingSpeakAgainstAChange() {
+    void podsWithoutSamplesDampenChanges() {
         MetricReading eight = new MetricReading.Measured("cpu", 100, 700, 8, 2);
         assertThat(decide(eight).replicas()).isEqualTo(9);
         assertThat(decide(new MetricReading.Measured("cpu", 100, 900, 8, 2))).isInstanceOf(Stay.class);
@@ -88,13 +88,13 @@ class ScalingTest {
     }
 
     @Test
-    void podsThatAreWantedAndNotThereYetDoNotShrinkTheApp() {
+    void podsNotYetCreatedDoNotCauseAScaleDown() {
         MetricReading six = new MetricReading.Measured("cpu", 100, 600, 6, 0);
         assertThat(decide(six)).isInstanceOf(Stay.class);
     }
 
     @Test
-    void withAFigureMissingItNeverGoesDownButUp() {
+    void missingMetricBlocksScaleDownButNotScaleUp() {
         MetricReading gone = new MetricReading.Failed("queue", "timeout");
         assertThat(decide(cpu(300), gone)).isInstanceOf(Stay.class);
         assertThat(decide(cpu(300), gone).says()).contains("never fewer", "queue unknown (timeout)");
@@ -104,7 +104,7 @@ class ScalingTest {
     }
 
     @Test
-    void boundsHoldAtOnceAndZeroIsLeftAlone() {
+    void boundsApplyImmediatelyAndZeroIsLeftAlone() {
         assertThat(Scaling.decide(50, RULES, List.of(), up(0), NOW).replicas()).isEqualTo(40);
         assertThat(Scaling.decide(1, RULES, List.of(), up(0), NOW).replicas()).isEqualTo(2);
         assertThat(Scaling.decide(0, RULES, List.of(cpu(900)), LONG_AGO, NOW).replicas())
@@ -114,17 +114,18 @@ class ScalingTest {
     }
 
     @Test
-    void whoBeginsToLookWaitsBeforeItGoesDownButNotUp() {
-        ScalingHistory begun = ScalingHistory.unknown(NOW);
-        assertThat(Scaling.decide(10, RULES, List.of(cpu(620)), begun, NOW)).isInstanceOf(Stay.class);
-        assertThat(Scaling.decide(10, RULES, List.of(cpu(1110)), begun, NOW)).isInstanceOf(Scale.class);
+    void startupDelaysScaleDownButNotScaleUp() {
+        ScalingHistory atStartup = ScalingHistory.unknown(NOW);
+        assertThat(Scaling.decide(10, RULES, List.of(cpu(620)), atStartup, NOW)).isInstanceOf(Stay.class);
+        assertThat(Scaling.decide(10, RULES, List.of(cpu(1110)), atStartup, NOW))
+                .isInstanceOf(Scale.class);
     }
 
     @Test
-    void aMoveIsRemembered() {
-        ScalingHistory after = LONG_AGO.and(new Scale(10, 12, ""), NOW).and(new Stay(12, ""), NOW.plusSeconds(1));
+    void historyRecordsOnlyChanges() {
+        ScalingHistory after = LONG_AGO.after(new Scale(10, 12, ""), NOW).after(new Stay(12, ""), NOW.plusSeconds(1));
         assertThat(after).isEqualTo(new ScalingHistory(Optional.of(NOW), Optional.empty()));
-        assertThat(LONG_AGO.and(new Scale(12, 10, ""), NOW).down()).contains(NOW);
+        assertThat(LONG_AGO.after(new Scale(12, 10, ""), NOW).down()).contains(NOW);
     }
 
     @Test
@@ -136,14 +137,14 @@ class ScalingTest {
     }
 
     @Test
-    void sumsOfDecimalFractionsAreNoExtraPod() {
+    void floatingPointErrorDoesNotAddAPod() {
         assertThat(Scaling.decide(3, RULES, List.of(MetricReading.whole("q", 0.1, 0.1 + 0.2 + 0.1)), LONG_AGO, NOW)
                         .replicas())
                 .isEqualTo(4);
     }
 
     @Test
-    void rulesThatCannotBeAreRefused() {
+    void invalidRulesAreRejected() {
         assertThatThrownBy(() -> ScalingRules.within(5, 4)).hasMessageContaining("min 5, max 4");
         assertThatThrownBy(() -> ScalingRules.within(0, 4)).hasMessageContaining("1 <= min");
         assertThatThrownBy(() -> MetricReading.whole("q", 0, 1)).hasMessageContaining("target 0.0 must be more than 0");

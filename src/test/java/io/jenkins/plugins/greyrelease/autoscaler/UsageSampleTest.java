@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class UsageSampleTest {
     /** A response of metrics-server 0.7. */
-    private static final String ANSWER = """
+    private static final String RESPONSE = """
         {"kind":"PodMetrics","apiVersion":"metrics.k8s.io/v1beta1",
          "metadata":{"name":"cart-1","namespace":"shop","labels":{"app":"cart"}},
          "timestamp":"2026-01-05T08:00:30Z","window":"14.999999s",
@@ -48,7 +48,7 @@ class UsageSampleTest {
 
     @Test
     void theContainersOfAPodAreAddedUp() {
-        UsageSample sample = sample(ANSWER);
+        UsageSample sample = sample(RESPONSE);
 
         assertThat(sample.pod()).isEqualTo("cart-1");
         assertThat(sample.at()).isEqualTo(Instant.parse("2026-01-05T08:00:30Z"));
@@ -57,9 +57,9 @@ class UsageSampleTest {
     }
 
     @Test
-    void aSampleWithoutATimeIsNone() {
+    void sampleWithoutATimestampIsIgnored() {
         assertThat(UsageSample.of(Serialization.unmarshal(
-                        ANSWER.replace("\"timestamp\":\"2026-01-05T08:00:30Z\",", ""),
+                        RESPONSE.replace("\"timestamp\":\"2026-01-05T08:00:30Z\",", ""),
                         GenericKubernetesResource.class)))
                 .isEmpty();
     }
@@ -67,7 +67,7 @@ class UsageSampleTest {
     @ParameterizedTest
     @CsvSource({"30s,30000", "10.065s,10065", "1m0s,60000", "1m15.5s,75500", "500ms,500", "1h0m0.25s,3600250", "null,0"
     })
-    void windowsAreDurationsAsGoWritesThem(String text, long millis) {
+    void windowsAreParsedAsGoDurations(String text, long millis) {
         assertThat(UsageSample.window(text)).isEqualTo(Duration.ofMillis(millis));
     }
 
@@ -75,9 +75,9 @@ class UsageSampleTest {
     void aPodCountsOnceAWholeWindowWasMeasuredSinceItTurnedReady() {
         ScalingTarget.Resource cpu = new ScalingTarget.Resource("cpu", new BigDecimal("0.001"), false);
 
-        assertThat(PodUsage.of(cpu, List.of(readySince("2026-01-05T08:00:15Z")), List.of(sample(ANSWER))))
+        assertThat(PodUsage.of(cpu, List.of(readySince("2026-01-05T08:00:15Z")), List.of(sample(RESPONSE))))
                 .isEqualTo(new MetricReading.Measured("cpu", 1, 2.007263, 1, 0));
-        assertThat(PodUsage.of(cpu, List.of(readySince("2026-01-05T08:00:16Z")), List.of(sample(ANSWER))))
+        assertThat(PodUsage.of(cpu, List.of(readySince("2026-01-05T08:00:16Z")), List.of(sample(RESPONSE))))
                 .isInstanceOf(MetricReading.Failed.class);
     }
 }

@@ -44,12 +44,12 @@ class AppAdviceTest {
         return place(cluster, pods, new Resources(new Amounts(1, memory * GIB), Amounts.NONE, false), Map.of());
     }
 
-    private Place place(String cluster, int pods, Resources has, Map<String, Map<String, Double>> limits) {
+    private Place place(String cluster, int pods, Resources resources, Map<String, Map<String, Double>> limits) {
         ClusterUsage usage = ClusterUsage.of(WEEK, List.of(CART), days);
         DeployedApp.Versions versions = new DeployedApp.Versions("", "", limits);
         return new Place(
                 cluster,
-                new DeployedApp(CART, pods, Map.of("cart", has), List.of(), has.isGuaranteed(), versions),
+                new DeployedApp(CART, pods, Map.of("cart", resources), List.of(), resources.isGuaranteed(), versions),
                 usage.apps().getOrDefault(CART, AppUsage.NONE),
                 usage.nodes());
     }
@@ -108,7 +108,7 @@ class AppAdviceTest {
     }
 
     @Test
-    void memoryIsThatOfTheWholeWeekAlsoOfAnOlderVersion() {
+    void peakMemoryIncludesOlderVersions() {
         for (int day = 0; day < 3; day++) {
             day(day, OLD, 2, 0, 24);
         }
@@ -143,7 +143,7 @@ class AppAdviceTest {
     }
 
     @Test
-    void aClusterWithoutPodsHasNoSay() {
+    void clusterWithoutPodsIsIgnored() {
         for (int day = 0; day < 7; day++) {
             day(day, OLD, 2, 0, 24);
         }

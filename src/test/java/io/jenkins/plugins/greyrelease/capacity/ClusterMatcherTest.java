@@ -18,13 +18,13 @@ class ClusterMatcherTest {
     }
 
     @Test
-    void severalClustersAreToldApartByTheirNames() {
+    void severalClustersAreDistinguishedByName() {
         assertThat(ClusterMatcher.of("gd9-a", "cluster", Set.of("gd9-a", "gd9-b"), 2, KNOWN))
                 .isEqualTo("cluster=\"gd9-a\",");
     }
 
     @Test
-    void nobodyGuessesWhichOfSeveralIsMeant() {
+    void ambiguousOrMissingMetricsAreAnError() {
         assertThatThrownBy(() -> ClusterMatcher.of("gd9-a", "cluster", Set.of(""), 2, KNOWN))
                 .hasMessageContaining("none has cluster=\"gd9-a\". Name the label");
         assertThatThrownBy(() -> ClusterMatcher.of("gd9-a", "cluster", Set.of("one", "two"), 1, KNOWN))

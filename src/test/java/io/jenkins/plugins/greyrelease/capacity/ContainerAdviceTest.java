@@ -14,49 +14,54 @@ import org.junit.jupiter.api.Test;
 class ContainerAdviceTest {
     private static final double MIB = 1L << 20;
 
-    private static Resources has(double cpu, double memory, double cpuLimit, double memoryLimit) {
+    private static Resources resources(double cpu, double memory, double cpuLimit, double memoryLimit) {
         return new Resources(new Amounts(cpu, memory * MIB), new Amounts(cpuLimit, memoryLimit * MIB), false);
     }
 
-    private static ContainerAdvice advice(List<Resources> had, double cpu, double memory, int killed) {
+    private static ContainerAdvice advice(List<Resources> current, double cpu, double memory, int killed) {
         return ContainerAdvice.of(
-                "cart", had, new ContainerUsage(cpu, memory * MIB, 0, killed, killed), Double.POSITIVE_INFINITY, false);
+                "cart",
+                current,
+                new ContainerUsage(cpu, memory * MIB, 0, killed, killed),
+                Double.POSITIVE_INFINITY,
+                false);
     }
 
     @Test
-    void memoryIsComparedWithTheMostThatAPodHad() {
-        assertThat(advice(List.of(has(1, 512, 0, 0)), 1, 600, 0).memory())
+    void memoryRequestIsComparedWithThePeak() {
+        assertThat(advice(List.of(resources(1, 512, 0, 0)), 1, 600, 0).memory())
                 .isEqualTo(new ResourceAdvice(512 * MIB, 600 * MIB, 690 * MIB, Size.TOO_SMALL));
-        assertThat(advice(List.of(has(1, 800, 0, 0)), 1, 600, 0).memory().size())
+        assertThat(advice(List.of(resources(1, 800, 0, 0)), 1, 600, 0).memory().size())
                 .isEqualTo(Size.FITS);
-        assertThat(advice(List.of(has(1, 2048, 0, 0)), 1, 600, 0).memory().size())
+        assertThat(advice(List.of(resources(1, 2048, 0, 0)), 1, 600, 0).memory().size())
                 .isEqualTo(Size.TOO_LARGE);
-        assertThat(advice(List.of(has(1, 0, 0, 0)), 1, 600, 0).memory().size()).isEqualTo(Size.NONE);
+        assertThat(advice(List.of(resources(1, 0, 0, 0)), 1, 600, 0).memory().size())
+                .isEqualTo(Size.NONE);
     }
 
     @Test
-    void whoWasKilledGetsMoreThanItsLimitAndAHigherLimit() {
-        ContainerAdvice killed = advice(List.of(has(0.5, 512, 0, 512)), 0.5, 500, 2);
+    void oomKilledContainerGetsAHigherRequestAndLimit() {
+        ContainerAdvice killed = advice(List.of(resources(0.5, 512, 0, 512)), 0.5, 500, 2);
         assertThat(killed.memory()).isEqualTo(new ResourceAdvice(512 * MIB, 500 * MIB, 640 * MIB, Size.TOO_SMALL));
         assertThat(killed.limits()).isEqualTo(new Amounts(0, 640 * MIB));
     }
 
     @Test
     void theClusterWithTheSmallestRequestDecidesWhetherItIsEnough() {
-        List<Resources> had = List.of(has(4, 1000, 0, 0), has(0.1, 1000, 0, 0));
-        assertThat(advice(had, 0.5, 800, 0).cpu().size()).isEqualTo(Size.TOO_SMALL);
+        List<Resources> current = List.of(resources(4, 1000, 0, 0), resources(0.1, 1000, 0, 0));
+        assertThat(advice(current, 0.5, 800, 0).cpu().size()).isEqualTo(Size.TOO_SMALL);
     }
 
     /** Advice must be stable once applied. Otherwise, apps would be released every week. */
     @Property(tries = 500)
-    void whoFollowsItGetsNoOther(
+    void appliedAdviceYieldsNoFurtherAdvice(
             @ForAll @DoubleRange(min = 0, max = 64) double cpu,
             @ForAll @DoubleRange(min = 0, max = 500_000) double memory,
             @ForAll @DoubleRange(min = 0, max = 64) double cpuRequest,
             @ForAll @IntRange(max = 500_000) int request,
             @ForAll @IntRange(max = 500_000) int limit) {
-        ContainerAdvice first =
-                advice(List.of(has(cpuRequest, request, 0, limit == 0 ? 0 : Math.max(limit, request))), cpu, memory, 0);
+        ContainerAdvice first = advice(
+                List.of(resources(cpuRequest, request, 0, limit == 0 ? 0 : Math.max(limit, request))), cpu, memory, 0);
         assertThat(first.memory().advised()).isGreaterThanOrEqualTo(memory * MIB);
         assertThat(first.cpu().advised()).isGreaterThanOrEqualTo(cpu * (1 - 1e-5));
         double newLimit = first.limits().memory() > 0 ? first.limits().memory() / MIB : Math.max(limit, request);
@@ -66,7 +71,7 @@ class ContainerAdviceTest {
                 .as("Kubernetes takes it")
                 .isTrue();
         ContainerAdvice next = advice(
-                List.of(has(
+                List.of(resources(
                         first.cpu().changes() ? first.cpu().advised() : cpuRequest,
                         first.memory().changes() ? first.memory().advised() / MIB : request,
                         0,
@@ -78,7 +83,7 @@ class ContainerAdviceTest {
     }
 
     @Test
-    void amountsHaveTwoDigits() {
+    void amountsAreRoundedUpToTwoSignificantDigits() {
         assertThat(ContainerAdvice.roundedUp(1234, 1, 1)).isEqualTo(1300);
         assertThat(ContainerAdvice.roundedUp(45, 1, 1)).isEqualTo(45);
         assertThat(ContainerAdvice.roundedUp(3, 32, 1)).isEqualTo(32);

@@ -32,7 +32,7 @@ class NodeSharingTest {
     }
 
     @Test
-    void hoursAreThoseOfSomebodysClock() {
+    void busyHoursUseTheGivenTimeZone() {
         assertThat(busy(8, 18).busyHours()).isEqualTo("08–18");
         assertThat(busy(22, 3).busyHours()).isEqualTo("22–03");
         assertThat(DayProfile.of(WEEK, hours(0, 10), ZoneId.of("Asia/Shanghai")).busyHours())
@@ -47,17 +47,17 @@ class NodeSharingTest {
                 new AppKey("shop", "late"), busy(17, 22),
                 new AppKey("shop", "steady"), busy(0, 24),
                 new AppKey("shop", "report"), busy(0, 5)));
-        assertThat(NodeSharing.of("a", apps)).singleElement().satisfies(pair -> assertThat(pair.words())
+        assertThat(NodeSharing.of("a", apps)).singleElement().satisfies(pair -> assertThat(pair.describe())
                 .isEqualTo("shop/cart (busy 08–18) and shop/report (busy 00–05) may share nodes: 3.9 cores fewer"));
     }
 
     @Property(tries = 200)
-    void eachAppIsInOnePairAndNoPairMeets(
-            @ForAll @Size(min = 2, max = 12) List<@IntRange(max = 23) Integer> begins,
+    void pairsAreDisjointAndTheirBusyHoursDoNotOverlap(
+            @ForAll @Size(min = 2, max = 12) List<@IntRange(max = 23) Integer> startHours,
             @ForAll @IntRange(min = 1, max = 12) int length) {
         Map<AppKey, DayProfile> apps = new TreeMap<>();
-        for (int i = 0; i < begins.size(); i++) {
-            apps.put(new AppKey("shop", "app" + i), busy(begins.get(i), (begins.get(i) + length) % 24));
+        for (int i = 0; i < startHours.size(); i++) {
+            apps.put(new AppKey("shop", "app" + i), busy(startHours.get(i), (startHours.get(i) + length) % 24));
         }
         List<NodeSharing> pairs = NodeSharing.of("a", apps);
         assertThat(pairs.stream()
@@ -65,7 +65,7 @@ class NodeSharingTest {
                         .toList())
                 .doesNotHaveDuplicates();
         assertThat(pairs).allSatisfy(pair -> {
-            assertThat(pair.oneUses().meets(pair.otherUses())).isFalse();
+            assertThat(pair.oneProfile().overlaps(pair.otherProfile())).isFalse();
             assertThat(pair.cores()).isBetween(0.5, 4.0);
         });
     }

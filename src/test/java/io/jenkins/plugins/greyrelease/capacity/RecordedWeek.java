@@ -56,11 +56,11 @@ public final class RecordedWeek {
     /** Writes the OpenMetrics format, which requires all samples of a metric to be contiguous. */
     public void write(Writer out) throws IOException {
         for (String metric : List.of("machine_cpu_cores 64", "machine_memory_bytes 274877906944")) {
-            String[] words = metric.split(" ");
-            out.write("# TYPE " + words[0] + " gauge\n");
+            String[] parts = metric.split(" ");
+            out.write("# TYPE " + parts[0] + " gauge\n");
             for (String cluster : clusters) {
                 for (int minute = 0; minute <= MINUTES; minute += 4) {
-                    line(out, words[0] + "{cluster=\"" + cluster + "\",node=\"n1\"} ", words[1], minute);
+                    line(out, parts[0] + "{cluster=\"" + cluster + "\",node=\"n1\"} ", parts[1], minute);
                 }
             }
         }
@@ -89,11 +89,11 @@ public final class RecordedWeek {
         out.write("# EOF\n");
     }
 
-    /** @param grows the increase per minute */
-    private void counter(Writer out, String metric, String labels, ToDoubleBiFunction<RecordedPod, Integer> grows)
+    /** @param increase the increase per minute */
+    private void counter(Writer out, String metric, String labels, ToDoubleBiFunction<RecordedPod, Integer> increase)
             throws IOException {
         out.write("# TYPE " + metric + " counter\n");
-        for (RecordedPod pod : told(metric)) {
+        for (RecordedPod pod : podsWithMetric(metric)) {
             String series = metric + "_total" + labels(pod, labels);
             double sum = 0;
             for (int minute = pod.from(); minute <= pod.to(); minute++) {
@@ -104,7 +104,7 @@ public final class RecordedWeek {
                 if ((minute - pod.from()) % pod.every() == 0) {
                     line(out, series, Double.toString(sum), minute);
                 }
-                sum += grows.applyAsDouble(pod, minute);
+                sum += increase.applyAsDouble(pod, minute);
             }
         }
     }
@@ -112,7 +112,7 @@ public final class RecordedWeek {
     private void gauge(Writer out, String metric, String labels, ToDoubleBiFunction<RecordedPod, Integer> value)
             throws IOException {
         out.write("# TYPE " + metric + " gauge\n");
-        for (RecordedPod pod : told(metric)) {
+        for (RecordedPod pod : podsWithMetric(metric)) {
             String series = metric + labels(pod, labels);
             for (int minute = pod.from(); minute <= pod.to(); minute += pod.every()) {
                 line(out, series, Double.toString(value.applyAsDouble(pod, minute)), minute);
@@ -120,7 +120,7 @@ public final class RecordedWeek {
         }
     }
 
-    private List<RecordedPod> told(String metric) {
+    private List<RecordedPod> podsWithMetric(String metric) {
         return pods.stream()
                 .filter(pod -> !metric.startsWith("container_fs") || pod.disk() > 0)
                 .filter(pod -> !metric.startsWith("kube_pod") || !pod.kills().isEmpty())

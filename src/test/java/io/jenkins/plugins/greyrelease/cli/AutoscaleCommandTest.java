@@ -42,7 +42,7 @@ class AutoscaleCommandTest {
     private String kubeconfig;
 
     @BeforeEach
-    void tenPodsThatUseHalfAsMuchAgainAsTheyShould() throws IOException {
+    void startTenPodsAt150PercentOfTarget() throws IOException {
         cluster.apply(Manifests.load(Path.of("examples/fleet/manifests/cart.yaml"), "shop"));
         cluster.controllers().load().put("shop", "cart", LoadModel.Load.cpu(LoadTrace.constant(1500)));
         time.advance(Duration.ofMinutes(3));
@@ -79,7 +79,7 @@ class AutoscaleCommandTest {
     }
 
     @Test
-    void aDryRunSaysWhatTheMetricsOfTheClusterAskForAndChangesNothing() throws IOException {
+    void dryRunPrintsTheDecisionAndChangesNothing() throws IOException {
         int code = shell.grey(
                 "autoscale", config("{cpu: 100m}"), "--context", "gd9-a", "--kubeconfig", kubeconfig, "--dry-run");
 
@@ -91,27 +91,27 @@ class AutoscaleCommandTest {
     }
 
     @Test
-    void itScalesByWhatPrometheusSaysUntilItIsStoppedAndLeavesNoLease() throws Exception {
+    void scalesByPrometheusQueryAndDeletesItsLeaseOnStop() throws Exception {
         HttpServer prometheus = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        byte[] answer = "{\"data\":{\"resultType\":\"vector\",\"result\":[{\"value\":[1,\"600\"]}]}}"
+        byte[] response = "{\"data\":{\"resultType\":\"vector\",\"result\":[{\"value\":[1,\"600\"]}]}}"
                 .getBytes(StandardCharsets.UTF_8);
         prometheus.createContext("/api/v1/query", exchange -> {
-            exchange.sendResponseHeaders(200, answer.length);
-            exchange.getResponseBody().write(answer);
+            exchange.sendResponseHeaders(200, response.length);
+            exchange.getResponseBody().write(response);
             exchange.close();
         });
         prometheus.start();
         String query = "{name: requests, query: 'sum(rate(requests[1m]))', target: 50, prometheus: 'http://127.0.0.1:"
                 + prometheus.getAddress().getPort() + "'}";
-        Said said = new Said("shop/cart: 10 -> 12 pods: requests 600 of 50 a pod = 12");
-        StringWriter complained = new StringWriter();
+        Said output = new Said("shop/cart: 10 -> 12 pods: requests 600 of 50 a pod = 12");
+        StringWriter errors = new StringWriter();
         CompletableFuture<Integer> code = new CompletableFuture<>();
-        String[] words = {"autoscale", config(query), "--context", "gd9-a", "--kubeconfig", kubeconfig};
+        String[] args = {"autoscale", config(query), "--context", "gd9-a", "--kubeconfig", kubeconfig};
         Thread command = new Thread(
-                () -> code.complete(Grey.run(new PrintWriter(said, true), new PrintWriter(complained, true), words)));
+                () -> code.complete(Grey.run(new PrintWriter(output, true), new PrintWriter(errors, true), args)));
         command.start();
         try {
-            said.awaited.get(LastResort.MINUTES, TimeUnit.MINUTES);
+            output.awaited.get(LastResort.MINUTES, TimeUnit.MINUTES);
             assertThat(replicas()).isEqualTo(12);
             assertThat(leases()).isEqualTo(1);
         } finally {
@@ -119,14 +119,14 @@ class AutoscaleCommandTest {
             prometheus.stop(0);
         }
         assertThat(code.get(LastResort.MINUTES, TimeUnit.MINUTES))
-                .as(complained.toString())
+                .as(errors.toString())
                 .isEqualTo(ExitCodes.OK);
         assertThat(leases()).isZero();
-        assertThat(said.toString()).startsWith("20").contains("Z [gd9-a] shop/cart: ");
+        assertThat(output.toString()).startsWith("20").contains("Z [gd9-a] shop/cart: ");
     }
 
     @Test
-    void aFileThatIsWrongIsRefusedWithItsLines() throws IOException {
+    void invalidFileIsRejectedWithLineNumbers() throws IOException {
         int code = shell.grey("autoscale", config("{cpu: much}"), "--context", "gd9-a", "--kubeconfig", kubeconfig);
 
         assertThat(code).isEqualTo(ExitCodes.BAD_INPUT);

@@ -36,11 +36,11 @@ class ClosedTerminalTest {
     }
 
     /** Returns the output up to the line that ends with this text, or all of the output. */
-    private static String until(Process process, String words) throws Exception {
-        BufferedReader said = process.inputReader();
+    private static String until(Process process, String text) throws Exception {
+        BufferedReader output = process.inputReader();
         return CompletableFuture.supplyAsync(() -> {
                     StringBuilder all = new StringBuilder();
-                    said.lines().peek(line -> all.append(line).append('\n')).anyMatch(line -> line.endsWith(words));
+                    output.lines().peek(line -> all.append(line).append('\n')).anyMatch(line -> line.endsWith(text));
                     return all.toString();
                 })
                 .get(LastResort.MINUTES, TimeUnit.MINUTES);
@@ -52,7 +52,8 @@ class ClosedTerminalTest {
         pay // : // --ask // [y/n]
         mail // trap '' HUP // --ask // [y/n]
         """)
-    void theReleaseIsLeftAsItIs(String app, String before, String after, String until) throws Exception {
+    void closingTheTerminalLeavesTheReleaseOpen(String app, String before, String after, String until)
+            throws Exception {
         assumeTrue(Files.isExecutable(Path.of("/usr/bin/script")), "the command script is not installed");
         Path run = Files.writeString(
                 dir.resolve(app + ".sh"),

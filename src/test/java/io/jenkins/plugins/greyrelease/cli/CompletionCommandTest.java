@@ -16,7 +16,7 @@ class CompletionCommandTest {
     @TempDir
     Path folder;
 
-    private String said(String... args) {
+    private String output(String... args) {
         Shell shell = new Shell(folder);
         assertThat(shell.grey(args)).isZero();
         return shell.out();
@@ -24,17 +24,17 @@ class CompletionCommandTest {
 
     @Test
     void everyShellGetsCommandsAndOptions() {
-        assertThat(said("completion", "bash")).contains("--blue-green", "function _complete_grey");
-        assertThat(said("completion", "fish"))
+        assertThat(output("completion", "bash")).contains("--blue-green", "function _complete_grey");
+        assertThat(output("completion", "fish"))
                 .contains("-a rehearse -d '", "__grey_command run' -l blue-green -d 'Brings");
     }
 
     @Test
-    void planHasTheOptionsOfAPlanAgainstClustersToo() {
-        assertThat(said("completion", "fish"))
+    void planIncludesTheOptionsOfTheLivePlan() {
+        assertThat(output("completion", "fish"))
                 .contains("__grey_command plan' -l against ", "__grey_command plan' -l image ")
                 .doesNotContain("plan-against");
-        assertThat(said("completion", "bash")
+        assertThat(output("completion", "bash")
                         .split("function _picocli_grey_plan")[1]
                         .split("\nfunction ")[0])
                 .contains("'--against'", "'--kubeconfig'", "'--strict'");
@@ -42,11 +42,11 @@ class CompletionCommandTest {
 
     @Test
     void valuesOfAChoiceAreOffered() {
-        assertThat(said("completion", "bash"))
+        assertThat(output("completion", "bash"))
                 .contains("(\"rollback\" \"pause\" \"continue\") # --on-failure values")
                 .contains("(\"sequence\" \"even\" \"fill\") # --spread values")
                 .contains("(\"bash\" \"zsh\" \"fish\")");
-        assertThat(said("completion", "fish"))
+        assertThat(output("completion", "fish"))
                 .contains("__grey_command run' -l on-failure -x -a 'rollback pause continue'")
                 .contains("__grey_command completion' -a 'bash zsh fish'")
                 .containsPattern("__grey_command help' -a '[^']*\\brollback\\b");
@@ -55,7 +55,7 @@ class CompletionCommandTest {
     /** The bash script stores an option's values in a variable that is named after the option's parameter label. */
     @Test
     void noTwoChoicesOfACommandShareAVariable() {
-        for (String function : said("completion", "bash").split("\nfunction ")) {
+        for (String function : output("completion", "bash").split("\nfunction ")) {
             Map<String, String> values = new HashMap<>();
             Pattern.compile("local (\\w+_option_args)=(\\(.*\\))")
                     .matcher(function)
@@ -69,8 +69,8 @@ class CompletionCommandTest {
 
     /** {@code pause} is also the name of a command. */
     @Test
-    void bashKnowsTheCommandByItsPlace() throws Exception {
-        Path script = Files.writeString(folder.resolve("complete.sh"), said("completion", "bash") + """
+    void bashIdentifiesTheCommandByPosition() throws Exception {
+        Path script = Files.writeString(folder.resolve("complete.sh"), output("completion", "bash") + """
 
                           COMP_WORDS=(grey --debug run --on-failure pause --re)
                           COMP_CWORD=5
@@ -90,6 +90,6 @@ class CompletionCommandTest {
 
     @Test
     void helpTakesACommandsName() {
-        assertThat(said("help", "run")).startsWith("Usage: grey run");
+        assertThat(output("help", "run")).startsWith("Usage: grey run");
     }
 }

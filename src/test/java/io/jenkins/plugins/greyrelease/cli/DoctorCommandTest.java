@@ -68,7 +68,7 @@ class DoctorCommandTest {
     }
 
     @Test
-    void whereTheRightsOfTheExamplesAreThereAllIsWell() {
+    void passesWithTheExampleRbacRules() {
         for (String cluster : List.of("gd9-a", "gd9-b")) {
             new Granted("release.yaml").in(simulated.cluster(cluster).server(), "shop");
         }
@@ -83,7 +83,7 @@ class DoctorCommandTest {
     }
 
     @Test
-    void whatIsMissingIsNamedWithWhatItIsNeededForAndWhatToApply() {
+    void missingPermissionIsReportedWithPurposeAndRemedy() {
         simulated
                 .cluster("gd9-b")
                 .server()
@@ -111,7 +111,7 @@ class DoctorCommandTest {
     }
 
     @Test
-    void fileModesThatAReleaseSpoiledAreNamedWithTheCommandThatMendsThem() throws IOException {
+    void corruptedFileModesAreReportedWithAFixCommand() throws IOException {
         server.close();
         ApiServer api = simulated.cluster("gd9-a").server();
         api.create("kubectl", Kind.DEPLOYMENT, cart(0770));
@@ -162,7 +162,7 @@ class DoctorCommandTest {
     }
 
     @Test
-    void anUnknownStepIsRefusedBeforeAnythingIsAsked() {
+    void unknownStepIsRejectedWithASuggestion() {
         assertThat(doctor("--step", "canaryBatsh")).isEqualTo(ExitCodes.BAD_INPUT);
         assertThat(shell.err()).contains("'canaryBatsh' is no step", "did you mean 'canaryBatch'?");
     }

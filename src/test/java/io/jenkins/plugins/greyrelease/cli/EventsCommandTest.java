@@ -54,12 +54,12 @@ class EventsCommandTest {
     }
 
     @Test
-    void aReceiverHearsOfEachPodUntilTheCommandIsStopped() throws Exception {
-        BlockingQueue<String> heard = new LinkedBlockingQueue<>();
+    void receiverGetsAnEventForEachPodUntilStopped() throws Exception {
+        BlockingQueue<String> received = new LinkedBlockingQueue<>();
         HttpServer receiver = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         receiver.createContext("/pods", call -> {
             String login = call.getRequestHeaders().getFirst("Authorization");
-            heard.add(login + " " + new String(call.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
+            received.add(login + " " + new String(call.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
             call.sendResponseHeaders(204, -1);
             call.close();
         });
@@ -80,7 +80,7 @@ class EventsCommandTest {
                 "http://127.0.0.1:" + receiver.getAddress().getPort() + "/pods"));
         command.start();
         for (int i = 0; i < 10; i++) {
-            assertThat(heard.poll(LastResort.MINUTES, TimeUnit.MINUTES))
+            assertThat(received.poll(LastResort.MINUTES, TimeUnit.MINUTES))
                     .startsWith("Bearer t0ken {\"specversion\":\"1.0\"")
                     .contains("pod.started", "\"app\":\"cart\"");
         }
@@ -92,12 +92,12 @@ class EventsCommandTest {
     }
 
     @Test
-    void eventsWaitWhileTheUrlIsWrongAndTheLogHasNoSecretOfIt() throws Exception {
-        BlockingQueue<String> heard = new LinkedBlockingQueue<>();
+    void eventIsRetriedForAWrongUrlWithoutLoggingItsSecrets() throws Exception {
+        BlockingQueue<String> received = new LinkedBlockingQueue<>();
         HttpServer receiver = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         AtomicBoolean first = new AtomicBoolean(true);
         receiver.createContext("/", call -> {
-            heard.add(new String(call.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
+            received.add(new String(call.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
             byte[] page = ("Cannot POST " + call.getRequestURI()).getBytes(StandardCharsets.UTF_8);
             call.sendResponseHeaders(first.getAndSet(false) ? 405 : 200, page.length);
             call.getResponseBody().write(page);
@@ -108,8 +108,8 @@ class EventsCommandTest {
         Thread command =
                 new Thread(() -> shell.grey("events", "--context", "gd9-a", "--kubeconfig", kubeconfig, "--to", url));
         command.start();
-        String rejected = heard.poll(LastResort.MINUTES, TimeUnit.MINUTES);
-        String next = heard.poll(LastResort.MINUTES, TimeUnit.MINUTES);
+        String rejected = received.poll(LastResort.MINUTES, TimeUnit.MINUTES);
+        String next = received.poll(LastResort.MINUTES, TimeUnit.MINUTES);
         command.interrupt();
         command.join();
         receiver.stop(0);
@@ -118,7 +118,7 @@ class EventsCommandTest {
     }
 
     @Test
-    void wrongOptionsAreRefused() {
+    void invalidOptionsAreRejected() {
         assertThat(shell.grey("events", "--to", "cmdb.example/pods", "--context", "gd9-a"))
                 .isEqualTo(ExitCodes.BAD_INPUT);
         assertThat(shell.err()).contains("--to: must be an address such as https://");

@@ -373,21 +373,23 @@ class ExitCodesTest {
             boolean service = row.keepsRunning.contains(situation);
             VirtualFleet.Result result =
                     row.name.equals("doctor") ? overHttp() : fleet.grey(service ? SERVICE_LIMIT : LIMIT, arguments());
-            String what = situation + ": " + runner + " " + row.text + "\n" + result.output();
+            String description = situation + ": " + runner + " " + row.text + "\n" + result.output();
 
-            assertThat(result.interrupted()).as("still running; %s", what).isEqualTo(service);
+            assertThat(result.interrupted())
+                    .as("still running; %s", description)
+                    .isEqualTo(service);
             Expected expected = row.exceptions.getOrDefault(situation, situation.expected);
-            assertThat(result.code()).as(what).isEqualTo(service ? ExitCodes.OK : expected.code());
+            assertThat(result.code()).as(description).isEqualTo(service ? ExitCodes.OK : expected.code());
             assertThat(Pattern.compile(expected.output())
                             .matcher(result.output())
                             .find())
-                    .as("output has '%s'; %s", expected.output(), what)
+                    .as("output has '%s'; %s", expected.output(), description)
                     .isTrue();
             if (result.code() == ExitCodes.BAD_INPUT) {
-                assertThat(fleet.writes()).as("writes; %s", what).isEmpty();
+                assertThat(fleet.writes()).as("writes; %s", description).isEmpty();
             }
             if (!runner.isEmpty() && result.code() != ExitCodes.OK) {
-                assertThat(result.output()).as(what).doesNotContain("Finished: SUCCESS");
+                assertThat(result.output()).as(description).doesNotContain("Finished: SUCCESS");
             }
         }
 

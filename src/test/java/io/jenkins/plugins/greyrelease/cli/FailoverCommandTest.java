@@ -33,14 +33,14 @@ class FailoverCommandTest {
     }
 
     private int failover(String... more) {
-        List<String> words = new ArrayList<>(
+        List<String> args = new ArrayList<>(
                 List.of("failover", "--context", "gd9-a,nh-a", "--kubeconfig", kubeconfig, "--namespaces", "shop"));
-        words.addAll(List.of(more));
-        return shell.grey(words.toArray(String[]::new));
+        args.addAll(List.of(more));
+        return shell.grey(args.toArray(String[]::new));
     }
 
     @Test
-    void aPlanSaysWhereEachAppGoes() {
+    void planListsTheDestinationOfEachApp() {
         assertThat(failover("--plan", "--from", "gd9-a", "--to", "nh-a"))
                 .as(shell.err())
                 .isEqualTo(ExitCodes.OK);
@@ -53,7 +53,7 @@ class FailoverCommandTest {
     }
 
     @Test
-    void appsMoveAndReturn() {
+    void appsFailOverAndFailBack() {
         assertThat(failover("--from", "gd9-a", "--to", "nh-a", "--apps", "cart"))
                 .as(shell.err())
                 .isEqualTo(ExitCodes.OK);
@@ -72,7 +72,7 @@ class FailoverCommandTest {
     }
 
     @Test
-    void wrongWordsAreRefusedWithWhatWouldBeRight() {
+    void invalidArgumentsAreRejectedWithAnExplanation() {
         assertThat(failover("--plan", "--from", "gd9-a", "--to", "gd9-a")).isEqualTo(ExitCodes.BAD_INPUT);
         assertThat(shell.err()).contains("'from' and 'to' both mean gd9-a");
 

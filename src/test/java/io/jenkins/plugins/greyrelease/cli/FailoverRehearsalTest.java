@@ -30,7 +30,7 @@ class FailoverRehearsalTest {
     }
 
     @Test
-    void whereTheClusterIsReallyOff() {
+    void lostClusterIsReportedAsAnOutage() {
         shell.rehearse(jenkinsfile, "--fault", "cluster-down=gd9@5m", "--fault", "node-loss=6/gd9@5m");
 
         assertThat(shell.out()).contains("Is it certain that gd9 is off?", "nh: 0 -> 20 pods");
@@ -38,7 +38,7 @@ class FailoverRehearsalTest {
     }
 
     @Test
-    void whereItIsOnlyCutOff() {
+    void unreachableClusterCausesNoOutageAndLeavesTheRunOpen() {
         assertThat(shell.rehearse(jenkinsfile, "--fault", "cluster-down=gd9@5m"))
                 .isEqualTo(ExitCodes.OPEN);
 
@@ -49,7 +49,7 @@ class FailoverRehearsalTest {
     }
 
     @Test
-    void aNamespaceInWhichNoAppIsNamedGetsOneToo() throws IOException {
+    void namespaceWithoutANamedAppGetsAGeneratedApp() throws IOException {
         String named = shell.file("Named", """
                 clusterFailover(from: 'gd9', to: 'nh', namespaces: ['shop', 'pay'], apps: 'shop/cart')
                 """);
@@ -59,7 +59,7 @@ class FailoverRehearsalTest {
     }
 
     @Test
-    void whereNothingIsLost() {
+    void plannedFailoverCausesNoOutage() {
         assertThat(shell.rehearse(jenkinsfile)).as(shell.err()).isEqualTo(ExitCodes.OK);
 
         assertThat(shell.out()).contains("gd9: 20 -> 0 pods", "1 app always had pods that serve");
@@ -67,7 +67,7 @@ class FailoverRehearsalTest {
 
     /** For one minute, all of the app's pods belong to the canary. */
     @Test
-    void whereAReleaseIsCarriedOutBeforeIt() throws IOException {
+    void releaseBeforeAFailoverIsNotReportedAsAnOutage() throws IOException {
         String released = shell.file("Released", """
                 clusterFailover(from: 'nh', to: 'gd9', namespaces: 'shop', apps: 'cart')
                 canaryBatch(app: 'cart', namespace: 'shop', image: 'registry.example/shop/cart:2.0', clusters: 'gd9',

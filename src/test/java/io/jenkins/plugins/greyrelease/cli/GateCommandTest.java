@@ -41,7 +41,7 @@ class GateCommandTest {
     @BeforeEach
     void serve() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext("/api/v1/query", this::answer);
+        server.createContext("/api/v1/query", this::respond);
         server.start();
         String url = "http://127.0.0.1:" + server.getAddress().getPort();
         shell = new Shell(dir);
@@ -54,17 +54,18 @@ class GateCommandTest {
         server.stop(0);
     }
 
-    private void answer(HttpExchange call) throws IOException {
+    private void respond(HttpExchange call) throws IOException {
         String time = call.getRequestURI().getQuery().replaceFirst(".*&time=", "");
         int second = (int)
                 Duration.between(RecordedRelease.BEGIN, Instant.parse(time)).toSeconds();
-        ObjectNode answer = JSON.createObjectNode();
-        ArrayNode result = answer.putObject("data").put("resultType", "vector").putArray("result");
+        ObjectNode response = JSON.createObjectNode();
+        ArrayNode result =
+                response.putObject("data").put("resultType", "vector").putArray("result");
         release.reading(second).forEach((pod, count) -> {
             series(result, pod.name(), "all", count.all());
             series(result, pod.name(), "part", count.bad());
         });
-        byte[] body = answer.toString().getBytes(StandardCharsets.UTF_8);
+        byte[] body = response.toString().getBytes(StandardCharsets.UTF_8);
         call.sendResponseHeaders(200, body.length);
         call.getResponseBody().write(body);
         call.close();
@@ -92,7 +93,7 @@ class GateCommandTest {
     }
 
     @Test
-    void saysWhatTheGateWouldHaveDecidedThen() {
+    void replayPrintsTheHistoricalVerdict() {
         assertThat(gate("--replay", RecordedRelease.BEGIN.toString()))
                 .as(shell::err)
                 .isEqualTo(ExitCodes.FAILED);
@@ -102,7 +103,7 @@ class GateCommandTest {
     }
 
     @Test
-    void valuesCanBeTried() {
+    void higherToleranceChangesTheVerdict() {
         assertThat(gate("--replay", "2026-12-01T20:10:00+08:00", "--tolerance", "200"))
                 .as(shell::err)
                 .isEqualTo(ExitCodes.OK);
@@ -110,7 +111,7 @@ class GateCommandTest {
     }
 
     @Test
-    void whatCannotBeReplayedIsRefused() {
+    void invalidReplayArgumentsAreRejected() {
         assertThat(gate("--replay", "yesterday")).isEqualTo(ExitCodes.BAD_INPUT);
         assertThat(shell.err()).contains("'yesterday' is no time such as 2026-12-20T10:15:00Z");
         assertThat(gate("--replay", "2999-01-01T00:00:00Z")).isEqualTo(ExitCodes.BAD_INPUT);

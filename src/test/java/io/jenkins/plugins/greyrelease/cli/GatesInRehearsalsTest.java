@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 class GatesInRehearsalsTest {
 
     @Test
-    void checksThatAskStandInsAloneAreFlowOnly() {
+    void checksThatQueryOnlyFakesAreFlowOnly() {
         String jenkinsfile = "canaryBatch(app: 'cart', image: 'r/cart:2', clusters: ['a'], batches: [1, 'rest']) {"
                 + " sonarGate(project: 'cart'); jiraChange(issue: 'CHG-1') }";
         Trace trace = Rehearsal.run(

@@ -25,7 +25,7 @@ class GreyScriptTest {
             "canaryBatch(app: 'web', image: 'shop/web:2', clusters: ['a'], batches: ['rest']) { }\n";
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     /**
      * Skips {@code load-classes}, because Java does not archive classes from directories. See {@link GreyStartTest}.
@@ -43,14 +43,14 @@ class GreyScriptTest {
     /** Installs a copy of the script next to a jar that references the classes under test. */
     @BeforeEach
     void install() throws IOException {
-        Files.copy(Path.of("grey"), folder.resolve("grey"));
+        Files.copy(Path.of("grey"), directory.resolve("grey"));
         Manifest manifest = new Manifest();
         Attributes attributes = manifest.getMainAttributes();
         attributes.put(Attributes.Name.MANIFEST_VERSION, "1.0");
         attributes.put(Attributes.Name.MAIN_CLASS, WithoutArchive.class.getName());
         attributes.put(Attributes.Name.CLASS_PATH, classes().collect(Collectors.joining(" ")));
-        Files.createDirectories(folder.resolve("target"));
-        try (OutputStream file = Files.newOutputStream(folder.resolve("target/grey.jar"));
+        Files.createDirectories(directory.resolve("target"));
+        try (OutputStream file = Files.newOutputStream(directory.resolve("target/grey.jar"));
                 JarOutputStream jar = new JarOutputStream(file, manifest)) {
             jar.finish();
         }
@@ -64,16 +64,16 @@ class GreyScriptTest {
     }
 
     @Test
-    void javaAloneSaysThatItLostTheNameInThisLocale() throws IOException, InterruptedException {
+    void javaWithoutTheScriptReportsUndecodableArguments() throws IOException, InterruptedException {
         assertThat(shell("\"$JAVA_HOME/bin/java\" -jar target/grey.jar plan --read 发布 || echo \"exit code $?\""))
                 .contains("set LC_ALL=C.UTF-8", "exit code 2");
     }
 
     /** No step uses the cluster, so it is never contacted. */
     @Test
-    void commandsOfAPipelineGetAndSayWhatIsNotAscii() throws IOException, InterruptedException {
+    void pipelineCommandsHandleNonAsciiInputAndOutput() throws IOException, InterruptedException {
         Files.writeString(
-                folder.resolve("kubeconfig"),
+                directory.resolve("kubeconfig"),
                 "{clusters: [{name: a, cluster: {server: 'https://cluster.invalid'}}],"
                         + " contexts: [{name: a, context: {cluster: a, user: a}}], users: [{name: a, user: {token: t}}]}");
         assertThat(shell(
@@ -91,17 +91,17 @@ class GreyScriptTest {
     }
 
     private String shell(String script) throws IOException, InterruptedException {
-        Path file = Files.writeString(folder.resolve("script.sh"), script);
-        Path said = folder.resolve("said");
+        Path file = Files.writeString(directory.resolve("script.sh"), script);
+        Path output = directory.resolve("said");
         ProcessBuilder builder = new ProcessBuilder("sh", file.toString())
-                .directory(folder.toFile())
+                .directory(directory.toFile())
                 .redirectErrorStream(true)
-                .redirectOutput(said.toFile());
+                .redirectOutput(output.toFile());
         builder.environment().put("LC_ALL", "C");
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         builder.environment().put("PIPELINE", PIPELINE);
         int code = builder.start().waitFor();
-        String text = Files.readString(said, StandardCharsets.UTF_8);
+        String text = Files.readString(output, StandardCharsets.UTF_8);
         assertThat(code).as("exit code of %s", text).isZero();
         return text;
     }

@@ -23,11 +23,11 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests the class data archive that the {@code grey} script maintains, with a small program in place of the command.
  */
 class GreyStartTest {
-    private static final String MAKES = "preparing a faster start";
+    private static final String CREATING_ARCHIVE = "preparing a faster start";
     private static final String FROM_ARCHIVE = Program.class.getName() + " source: shared objects file";
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private String options = "-Xlog:class+load";
 
@@ -45,8 +45,8 @@ class GreyStartTest {
 
     @BeforeEach
     void install() throws IOException {
-        Files.copy(Path.of("grey"), folder.resolve("grey"));
-        Files.createDirectories(folder.resolve("target"));
+        Files.copy(Path.of("grey"), directory.resolve("grey"));
+        Files.createDirectories(directory.resolve("target"));
         jar();
     }
 
@@ -55,7 +55,7 @@ class GreyStartTest {
         manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
         manifest.getMainAttributes().put(Attributes.Name.MAIN_CLASS, Program.class.getName());
         String file = Program.class.getName().replace('.', '/') + ".class";
-        Path jar = folder.resolve("target/grey.jar");
+        Path jar = directory.resolve("target/grey.jar");
         try (OutputStream to = Files.newOutputStream(jar);
                 JarOutputStream entries = new JarOutputStream(to, manifest);
                 var from = Program.class.getClassLoader().getResourceAsStream(file)) {
@@ -67,74 +67,78 @@ class GreyStartTest {
     }
 
     @Test
-    void theFirstCommandMakesItForAllOthers() throws IOException, InterruptedException {
-        assertThat(grey("status")).contains(MAKES, "did status").doesNotContain(FROM_ARCHIVE + "\ndid load-classes");
-        assertThat(grey("status")).contains("did status", FROM_ARCHIVE).doesNotContain(MAKES);
+    void firstCommandCreatesTheArchiveForLaterCommands() throws IOException, InterruptedException {
+        assertThat(grey("status"))
+                .contains(CREATING_ARCHIVE, "did status")
+                .doesNotContain(FROM_ARCHIVE + "\ndid load-classes");
+        assertThat(grey("status")).contains("did status", FROM_ARCHIVE).doesNotContain(CREATING_ARCHIVE);
         assertThat(archives()).hasSize(1);
     }
 
     @Test
-    void isMadeAgainForAnotherJarWhicheverIsOlder() throws IOException, InterruptedException {
+    void archiveIsRecreatedForAnOlderOrNewerJar() throws IOException, InterruptedException {
         grey("status");
-        Path jar = folder.resolve("target/grey.jar");
+        Path jar = directory.resolve("target/grey.jar");
         Files.setLastModifiedTime(jar, FileTime.from(Instant.now().minusSeconds(3600)));
-        assertThat(grey("status")).contains(MAKES, "did status", FROM_ARCHIVE);
+        assertThat(grey("status")).contains(CREATING_ARCHIVE, "did status", FROM_ARCHIVE);
         Files.setLastModifiedTime(jar, FileTime.from(Instant.now().minusSeconds(1800)));
-        assertThat(grey("status")).contains(MAKES, "did status", FROM_ARCHIVE);
-        assertThat(grey("status")).contains("did status", FROM_ARCHIVE).doesNotContain(MAKES);
+        assertThat(grey("status")).contains(CREATING_ARCHIVE, "did status", FROM_ARCHIVE);
+        assertThat(grey("status")).contains("did status", FROM_ARCHIVE).doesNotContain(CREATING_ARCHIVE);
         assertThat(archives()).hasSize(1);
     }
 
     @Test
-    void commandsDoWithoutWhileAnotherOneMakesIt() throws IOException, InterruptedException {
+    void commandsRunWithoutTheArchiveWhileItIsLocked() throws IOException, InterruptedException {
         grey("status");
         Path archive = archives().get(0);
         Files.delete(archive);
         Path lock = Files.createFile(Path.of(archive + ".lock"));
-        assertThat(grey("status")).contains("did status").doesNotContain(MAKES, FROM_ARCHIVE);
+        assertThat(grey("status")).contains("did status").doesNotContain(CREATING_ARCHIVE, FROM_ARCHIVE);
         Files.setLastModifiedTime(lock, FileTime.from(Instant.now().minusSeconds(1200)));
-        assertThat(grey("status")).as("that one was killed").contains(MAKES, FROM_ARCHIVE);
+        assertThat(grey("status")).as("that one was killed").contains(CREATING_ARCHIVE, FROM_ARCHIVE);
     }
 
     @Test
-    void twoFirstCommandsAreNotInEachOthersWay() throws IOException, InterruptedException {
+    void concurrentFirstCommandsCreateTheArchiveOnce() throws IOException, InterruptedException {
         Process one = started("one", "run", "--app", "shop/cart");
         Process two = started("two", "status");
         assertThat(one.waitFor()).isZero();
         assertThat(two.waitFor()).isZero();
-        assertThat(said("one") + said("two")).containsOnlyOnce(MAKES).contains("did run --app shop/cart", "did status");
+        assertThat(output("one") + output("two"))
+                .containsOnlyOnce(CREATING_ARCHIVE)
+                .contains("did run --app shop/cart", "did status");
         assertThat(grey("status")).contains(FROM_ARCHIVE);
     }
 
     @Test
-    void whereItCannotBeMadeThatIsSaidOnce() throws IOException, InterruptedException {
+    void failureToCreateTheArchiveIsReportedOnce() throws IOException, InterruptedException {
         options = "-Dbroken=true";
         assertThat(grey("status")).contains("cannot be made", "did status");
-        assertThat(grey("status")).contains("did status").doesNotContain(MAKES, "cannot be made");
+        assertThat(grey("status")).contains("did status").doesNotContain(CREATING_ARCHIVE, "cannot be made");
     }
 
     private List<Path> archives() throws IOException {
-        try (Stream<Path> files = Files.list(folder.resolve("target"))) {
+        try (Stream<Path> files = Files.list(directory.resolve("target"))) {
             return files.filter(each -> each.toString().endsWith(".jsa")).toList();
         }
     }
 
     private String grey(String... args) throws IOException, InterruptedException {
         int code = started("said", args).waitFor();
-        assertThat(code).as("exit code of %s", said("said")).isZero();
-        return said("said");
+        assertThat(code).as("exit code of %s", output("said")).isZero();
+        return output("said");
     }
 
-    private String said(String file) throws IOException {
-        return Files.readString(folder.resolve(file), StandardCharsets.UTF_8);
+    private String output(String file) throws IOException {
+        return Files.readString(directory.resolve(file), StandardCharsets.UTF_8);
     }
 
     private Process started(String file, String... args) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(
                         Stream.concat(Stream.of("sh", "grey"), Stream.of(args)).toList())
-                .directory(folder.toFile())
+                .directory(directory.toFile())
                 .redirectErrorStream(true)
-                .redirectOutput(folder.resolve(file).toFile());
+                .redirectOutput(directory.resolve(file).toFile());
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         builder.environment().put("JAVA_TOOL_OPTIONS", options);
         return builder.start();

@@ -42,7 +42,7 @@ class GreyTest {
     }
 
     @Test
-    void printsNothingThatSteersTheTerminal() {
+    void outputContainsNoTerminalControlSequences() {
         assertThat(grey("plan", "--app", "cart", "--fleet", "no\u001b[2J\u0007.yaml"))
                 .isEqualTo(ExitCodes.BAD_INPUT);
         assertThat(err.toString()).contains("no\uFFFD.yaml: no such file").doesNotContain("\u001b", "\u0007");
@@ -103,7 +103,7 @@ class GreyTest {
     }
 
     @Test
-    void saysAllThatIsWrongOnceWithoutAStackTrace() {
+    void reportsAllErrorsWithoutAStackTrace() {
         assertThat(grey("plan", "--batches", "1,x", "--spread", "evn", "--clusters", "a=lots,b"))
                 .isEqualTo(ExitCodes.BAD_INPUT);
         assertThat(err.toString())
@@ -117,14 +117,14 @@ class GreyTest {
     }
 
     @Test
-    void saysByHowMuchBatchesMissTheTotal() {
+    void reportsHowManyPodsTheBatchesMiss() {
         assertThat(grey("plan", "--app", "cart", "--batches", "1,4", "--clusters", "a=10"))
                 .isEqualTo(ExitCodes.BAD_INPUT);
         assertThat(err.toString()).contains("5 are missing");
     }
 
     @Test
-    void anUnknownOptionGetsTheNearest() {
+    void unknownOptionGetsASuggestion() {
         assertThat(grey("plan", "--batchs", "1")).isEqualTo(ExitCodes.BAD_INPUT);
         assertThat(err.toString()).contains("--batches").contains("Try 'grey plan --help'.");
         assertThat(grey()).isEqualTo(ExitCodes.BAD_INPUT);

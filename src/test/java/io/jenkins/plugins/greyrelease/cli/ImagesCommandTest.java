@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests {@code grey images} with simulated clusters and fake registries, all served over HTTP. */
 class ImagesCommandTest {
     private static final SampleImage OLD = SampleImage.of("tomcat 1", 10);
-    private static final SampleImage NOW = SampleImage.of("tomcat 2", 10);
+    private static final SampleImage CURRENT = SampleImage.of("tomcat 2", 10);
 
     @TempDir
     private static Path dir;
@@ -41,10 +41,10 @@ class ImagesCommandTest {
         url = test.url();
         host = test.host();
         test.put("base/tomcat", "1", OLD);
-        test.put("base/tomcat", "2", NOW);
-        test.put("base/tomcat", "released", NOW);
+        test.put("base/tomcat", "2", CURRENT);
+        test.put("base/tomcat", "released", CURRENT);
         test.put("shop/cart", "7", on(OLD));
-        test.put("shop/pay", "3", on(NOW));
+        test.put("shop/pay", "3", on(CURRENT));
         Path apps = Files.createDirectory(dir.resolve("apps"));
         Files.writeString(apps.resolve("apps.yaml"), app("cart", "7") + "---\n" + app("pay", "3"));
         Files.writeString(dir.resolve("fleet.yaml"), fleet(url));
@@ -91,14 +91,14 @@ class ImagesCommandTest {
 
     private static Shell grey(int code, String fleet, String... more) {
         Shell shell = new Shell(dir);
-        List<String> words = new java.util.ArrayList<>(List.of(
+        List<String> args = new java.util.ArrayList<>(List.of(
                 "images",
                 "--fleet",
                 dir.resolve(fleet).toString(),
                 "--kubeconfig",
                 dir.resolve("kubeconfig").toString()));
-        words.addAll(List.of(more));
-        assertThat(shell.grey(words.toArray(String[]::new)))
+        args.addAll(List.of(more));
+        assertThat(shell.grey(args.toArray(String[]::new)))
                 .as(() -> shell.out() + shell.err())
                 .isEqualTo(code);
         return shell;
@@ -116,7 +116,7 @@ class ImagesCommandTest {
     }
 
     @Test
-    void showsWhoHasToBeBuiltAnewAndFailsAPipelineThatAsks() {
+    void listsOutdatedAppsAndFailsWithCheck() {
         String old = grey(ExitCodes.FAILED, "fleet.yaml", "--type", "tomcat", "--old", "--check", "--clusters", "gd9-b")
                 .out();
         assertThat(old)
@@ -129,7 +129,7 @@ class ImagesCommandTest {
     }
 
     @Test
-    void givesAllOfItAsJson() throws IOException {
+    void printsAllContainersAsJson() throws IOException {
         JsonNode json = new ObjectMapper()
                 .readTree(grey(ExitCodes.OK, "fleet.yaml", "--json", "--registry", "test")
                         .out());
@@ -144,7 +144,7 @@ class ImagesCommandTest {
     }
 
     @Test
-    void aFleetWithoutRegistriesAndARegistryThatIsNotThereAreRefused() throws IOException {
+    void missingOrUnknownRegistriesAreRejected() throws IOException {
         String none = fleet(url).replaceFirst("(?s)registries:.*", "");
         Files.writeString(dir.resolve("none.yaml"), none);
         assertThat(grey(ExitCodes.BAD_INPUT, "none.yaml").err()).contains("--fleet: it names no registries");

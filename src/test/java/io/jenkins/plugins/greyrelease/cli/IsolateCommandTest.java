@@ -22,21 +22,21 @@ class IsolateCommandTest {
         Shell shell = new Shell(dir);
         try (ServedClusters clusters = ServedClusters.of(List.of("gd9-a"), List.of("shop/cart"))) {
             String kubeconfig = shell.file("kubeconfig", clusters.kubeconfig());
-            List<String> where = List.of("--context", "gd9-a", "--kubeconfig", kubeconfig);
+            List<String> clusterOptions = List.of("--context", "gd9-a", "--kubeconfig", kubeconfig);
 
-            assertThat(grey(shell, where, "isolate", "--app", "shop/cart", "--pod", "worst"))
+            assertThat(grey(shell, clusterOptions, "isolate", "--app", "shop/cart", "--pod", "worst"))
                     .as(shell.err())
                     .isEqualTo(ExitCodes.OK);
             Matcher pod = Pattern.compile("\\[gd9-a] pod (\\S+) \\(0 restarts\\) is isolated on")
                     .matcher(shell.out());
             assertThat(pod.find()).as(shell.out()).isTrue();
 
-            assertThat(grey(shell, where, "isolate", "--list")).isEqualTo(ExitCodes.OK);
+            assertThat(grey(shell, clusterOptions, "isolate", "--list")).isEqualTo(ExitCodes.OK);
             assertThat(shell.out()).startsWith("gd9-a  shop/cart  " + pod.group(1) + "  until ");
-            assertThat(grey(shell, where, "isolate", "--list", "--app", "shop/other"))
+            assertThat(grey(shell, clusterOptions, "isolate", "--list", "--app", "shop/other"))
                     .isEqualTo(ExitCodes.BAD_INPUT);
             assertThat(shell.err()).contains("runs deployment/other in namespace shop");
-            assertThat(grey(shell, where, "history", "shop/cart")).isEqualTo(ExitCodes.OK);
+            assertThat(grey(shell, clusterOptions, "history", "shop/cart")).isEqualTo(ExitCodes.OK);
             assertThat(shell.out()).contains("shop/cart  pod " + pod.group(1) + " isolated for 4h in gd9-a");
         }
     }
@@ -57,14 +57,15 @@ class IsolateCommandTest {
     }
 
     @Test
-    void itSaysWhatIsMissing() {
+    void missingOrConflictingOptionsAreRejected() {
         Shell shell = new Shell(dir);
         assertThat(shell.grey("isolate")).isEqualTo(ExitCodes.BAD_INPUT);
         assertThat(shell.err()).contains("--pod NAME|worst, or --list");
         assertThat(shell.grey("isolate", "--list", "--pod", "worst")).isEqualTo(ExitCodes.BAD_INPUT);
     }
 
-    private static int grey(Shell shell, List<String> where, String... words) {
-        return shell.grey(Stream.concat(Arrays.stream(words), where.stream()).toArray(String[]::new));
+    private static int grey(Shell shell, List<String> clusterOptions, String... args) {
+        return shell.grey(
+                Stream.concat(Arrays.stream(args), clusterOptions.stream()).toArray(String[]::new));
     }
 }

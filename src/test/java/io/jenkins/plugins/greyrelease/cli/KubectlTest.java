@@ -63,7 +63,7 @@ class KubectlTest {
     }
 
     @Test
-    void theServerSaysWhichKindsThereAre() throws Exception {
+    void discoveryListsTheServedKinds() throws Exception {
         assertThat(get("/api", "application/json").path("versions").path(0).asText())
                 .isEqualTo("v1");
         assertThat(get("/apis", "application/json").path("groups").findValuesAsText("name"))
@@ -81,13 +81,13 @@ class KubectlTest {
 
     /** Current clients try this first, and fall back to a list if it is rejected as invalid. */
     @Test
-    void aWatchThatBeginsWithAllObjectsIsRefused() throws Exception {
+    void watchWithSendInitialEventsIsRejected() throws Exception {
         String path = "/apis/apps/v1/deployments?watch=true&sendInitialEvents=true";
         assertThat(get(path, "application/json").path("reason").asText()).isEqualTo("Invalid");
     }
 
     @Test
-    void objectsComeAsATableWhereOneIsAskedFor() throws Exception {
+    void objectsAreReturnedAsATableOnRequest() throws Exception {
         JsonNode table = get("/apis/apps/v1/deployments?fieldSelector=metadata.name%3Dcart", TABLE);
         assertThat(table.path("kind").asText()).isEqualTo("Table");
         assertThat(table.path("columnDefinitions").findValuesAsText("name"))
@@ -108,16 +108,16 @@ class KubectlTest {
         assertThat(kubectl("rollout", "status", "deploy/cart", "-n", "shop")).contains("successfully rolled out");
     }
 
-    private static String kubectl(String... words) throws Exception {
+    private static String kubectl(String... args) throws Exception {
         List<String> command = new ArrayList<>(List.of("kubectl", "--kubeconfig", dir.resolve("kubeconfig") + ""));
-        command.addAll(List.of(words));
+        command.addAll(List.of(args));
         Process process = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(dir.resolve("said").toFile())
                 .start();
         assertThat(process.waitFor(LastResort.MINUTES, TimeUnit.MINUTES)).isTrue();
-        String said = Files.readString(dir.resolve("said"));
-        assertThat(process.exitValue()).as(said).isZero();
-        return said;
+        String output = Files.readString(dir.resolve("said"));
+        assertThat(process.exitValue()).as(output).isZero();
+        return output;
     }
 }

@@ -42,10 +42,10 @@ class ManyConnectionsTest {
                     .orElseThrow();
             while (open.size() < CONNECTIONS) {
                 open.add(new Socket(server.getHost(), server.getPort()));
-                assertThat(answers(open.get(open.size() - 1), server)).isTrue();
+                assertThat(responds(open.get(open.size() - 1), server)).isTrue();
             }
             for (Socket each : open) {
-                assertThat(answers(each, server))
+                assertThat(responds(each, server))
                         .as("connection %d", open.indexOf(each))
                         .isTrue();
             }
@@ -61,15 +61,15 @@ class ManyConnectionsTest {
      * Sends no token, because a rejection also counts as a response. Reads the whole response, so that the connection
      * can be reused.
      */
-    private static boolean answers(Socket socket, URI cluster) throws IOException {
+    private static boolean responds(Socket socket, URI cluster) throws IOException {
         String request = "GET " + cluster.getPath() + "/version HTTP/1.1\r\nHost: a\r\n\r\n";
         socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
-        BufferedReader answer =
+        BufferedReader response =
                 new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII));
         long length = 0;
-        for (String line = answer.readLine(); line != null && !line.isEmpty(); line = answer.readLine()) {
+        for (String line = response.readLine(); line != null && !line.isEmpty(); line = response.readLine()) {
             length = line.startsWith(LENGTH) ? Long.parseLong(line.substring(LENGTH.length())) : length;
         }
-        return length > 0 && answer.skip(length) == length;
+        return length > 0 && response.skip(length) == length;
     }
 }

@@ -53,28 +53,28 @@ class MissedReleaseTest {
         shell = new Shell(dir);
     }
 
-    private static String[] words(String kubeconfig, String line) {
-        List<String> words = new ArrayList<>(List.of(line.split(" +")));
-        words.addAll(List.of("--context", "gd9-a,gd9-b"));
-        words.addAll(List.of("--kubeconfig", dir.resolve(kubeconfig).toString()));
-        return words.toArray(String[]::new);
+    private static String[] args(String kubeconfig, String line) {
+        List<String> args = new ArrayList<>(List.of(line.split(" +")));
+        args.addAll(List.of("--context", "gd9-a,gd9-b"));
+        args.addAll(List.of("--kubeconfig", dir.resolve(kubeconfig).toString()));
+        return args.toArray(String[]::new);
     }
 
     private int grey(String kubeconfig, String line) {
-        return shell.grey(words(kubeconfig, line));
+        return shell.grey(args(kubeconfig, line));
     }
 
     /** Leaves a release without an owner: finished in gd9-a, and with one new pod in gd9-b. */
-    private void begun(String app) throws Exception {
-        List<String> words = new ArrayList<>(
-                List.of(words("up", "run --app shop/" + app + " --image " + app + ":2 --batches 1,rest")));
-        words.addAll(List.of("--check", "[ $GREY_CLUSTER = gd9-a ] || { echo half way; exec sleep 300; }"));
-        new Running("| half way", words.toArray(String[]::new)).ctrlC();
+    private void startAndAbandon(String app) throws Exception {
+        List<String> args = new ArrayList<>(
+                List.of(args("up", "run --app shop/" + app + " --image " + app + ":2 --batches 1,rest")));
+        args.addAll(List.of("--check", "[ $GREY_CLUSTER = gd9-a ] || { echo half way; exec sleep 300; }"));
+        new Running("| half way", args.toArray(String[]::new)).ctrlC();
     }
 
     @Test
-    void resumeBringsItToTheVersionThatTheOthersHaveByThen() throws Exception {
-        begun("cart");
+    void resumeUpgradesTheMissedClusterToTheCurrentVersion() throws Exception {
+        startAndAbandon("cart");
         assertThat(grey("down", "rollback --app shop/cart")).isEqualTo(ExitCodes.OPEN);
         assertThat(shell.err()).contains("not every cluster answers", " --earlier");
         assertThat(grey("down", "run --earlier --batches rest --no-check --app shop/cart"))
@@ -100,8 +100,8 @@ class MissedReleaseTest {
     }
 
     @Test
-    void theNextReleaseBringsItAlong() throws Exception {
-        begun("search");
+    void nextReleaseCleansUpAndUpgradesTheMissedCluster() throws Exception {
+        startAndAbandon("search");
         grey("down", "run --earlier --batches rest --no-check --app shop/search");
         assertThat(grey("up", "run --verbose --app shop/search --image search:3 --batches 1,rest --no-check"))
                 .as(shell::out)

@@ -50,16 +50,16 @@ class NewsInRehearsalsTest {
         return trace;
     }
 
-    private static List<String> notes(Trace trace, String beginning) {
+    private static List<String> notes(Trace trace, String prefix) {
         return trace.marks().stream()
                 .filter(mark -> mark.kind() == Mark.Kind.NOTE)
                 .map(Mark::text)
-                .filter(text -> text.startsWith(beginning))
+                .filter(text -> text.startsWith(prefix))
                 .toList();
     }
 
     @Test
-    void aReleaseTellsItsTicketAndWhoIsNotifiedByItself() {
+    void releaseUpdatesItsTicketAndSendsNotifications() {
         Trace trace = rehearse(FLEET, "echo 'fine'");
         assertThat(trace.result()).isEqualTo("SUCCESS");
         assertThat(notes(trace, "CHG-1"))
@@ -91,7 +91,7 @@ class NewsInRehearsalsTest {
     }
 
     @Test
-    void aReleaseThatFailsIsToldOfAndItsTicketGoesWhereFailuresGo() {
+    void failedReleaseNotifiesAndMovesItsTicketToFailed() {
         Trace trace = rehearse(FLEET, "error 'too slow'");
         assertThat(trace.result()).isEqualTo("FAILURE");
         assertThat(notes(trace, "CHG-1"))
@@ -110,27 +110,27 @@ class NewsInRehearsalsTest {
     }
 
     @Test
-    void aMergeRequestShowsWhereItRunsAndAGitLabThatIsDownHoldsNothingUp() {
-        Trace calm = rehearse(FLEET, "echo 'fine'");
-        assertThat(notes(calm, "GitLab"))
+    void mergeRequestShowsDeploymentsAndGitLabOutageCausesNoDelay() {
+        Trace baseline = rehearse(FLEET, "echo 'fine'");
+        assertThat(notes(baseline, "GitLab"))
                 .containsExactly(
                         "GitLab's group/project: {grey-release/default/cart=success}; !1 runs in default/cart/a");
-        Trace back = rehearse(FLEET, "error 'too slow'");
-        assertThat(notes(back, "GitLab"))
+        Trace rolledBack = rehearse(FLEET, "error 'too slow'");
+        assertThat(notes(rolledBack, "GitLab"))
                 .containsExactly("GitLab's group/project: {grey-release/default/cart=failed}; !1 runs nowhere");
         Trace trace = rehearse(FLEET, "echo 'fine'", "gitlab=down@10s");
         assertThat(trace.result()).isEqualTo("SUCCESS");
-        assertThat(trace.length()).isEqualTo(calm.length());
+        assertThat(trace.length()).isEqualTo(baseline.length());
         assertThat(notes(trace, "gitlabReport: ")).singleElement().asString().contains("502 GitLab is not responding");
         assertThat(notes(trace, "GitLab does not know how far the release of ")).hasSize(1);
     }
 
     @Test
-    void aJiraAndAReceiverThatAreDownNeitherHoldUpNorFailARelease() {
-        Trace calm = rehearse(FLEET, "echo 'fine'");
+    void jiraAndWebhookOutagesNeitherDelayNorFailARelease() {
+        Trace baseline = rehearse(FLEET, "echo 'fine'");
         Trace trace = rehearse(FLEET, "echo 'fine'", "jira=down@10s", "notify=down@10s");
         assertThat(trace.result()).isEqualTo("SUCCESS");
-        assertThat(trace.length()).isEqualTo(calm.length());
+        assertThat(trace.length()).isEqualTo(baseline.length());
         assertThat(notes(trace, "jiraChange: ")).isNotEmpty();
         assertThat(notes(trace, "CHG-1 was not"))
                 .anyMatch(note -> note.contains("was not told: "))
@@ -139,7 +139,7 @@ class NewsInRehearsalsTest {
     }
 
     @Test
-    void nobodyIsNotifiedWhereNobodyIsConfigured() {
+    void noNotificationsAreSentWithoutDestinations() {
         assertThat(notes(rehearse("clusters: [{name: a}]\n", "echo 'fine'"), "ops"))
                 .isEmpty();
     }

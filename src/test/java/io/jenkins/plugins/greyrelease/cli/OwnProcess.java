@@ -14,7 +14,7 @@ public final class OwnProcess {
     private OwnProcess() {}
 
     /** Returns the command line that starts {@code grey} with these arguments from the classes under test. */
-    public static List<String> grey(String... words) {
+    public static List<String> grey(String... args) {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:+UseSerialGC",
@@ -23,7 +23,7 @@ public final class OwnProcess {
                 "-cp",
                 classPath(),
                 Grey.class.getName()));
-        command.addAll(List.of(words));
+        command.addAll(List.of(args));
         return List.copyOf(command);
     }
 

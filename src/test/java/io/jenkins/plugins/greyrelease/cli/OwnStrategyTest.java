@@ -17,19 +17,19 @@ class OwnStrategyTest {
     private Path folder;
 
     @Test
-    void theReleaseGoesDownByAsManyPodsAsTheDeploymentAllows() throws IOException {
-        String said = rehearsed(ExitCodes.OK, "");
-        assertThat(said)
+    void releaseScalesDownByTheDeploymentsMaxUnavailable() throws IOException {
+        String output = rehearsed(ExitCodes.OK, "");
+        assertThat(output)
                 .contains("maxUnavailable 1 and maxSurge 0 at a time, as the Deployment's own strategy says")
                 .contains("scale stable web from 4 to 3")
                 .doesNotContain("from 4 to 2");
-        assertThat(said.indexOf("scale stable web from 4 to 3"))
+        assertThat(output.indexOf("scale stable web from 4 to 3"))
                 .as("a pod goes before the first new one comes")
-                .isLessThan(said.indexOf("scale canary"));
+                .isLessThan(output.indexOf("scale canary"));
     }
 
     @Test
-    void aFailedCheckGoesBackInTheSameWay() throws IOException {
+    void failedCheckRollsBackWithoutSurge() throws IOException {
         assertThat(rehearsed(ExitCodes.FAILED, "error 'no'")).contains("web runs the old version");
     }
 
@@ -51,8 +51,8 @@ class OwnStrategyTest {
                 folder.resolve("Jenkinsfile"),
                 "canaryBatch(app: 'web', image: 'shop/web:2', clusters: ['a'], batches: [1, 'rest']) { " + check
                         + " }");
-        StringWriter said = new StringWriter();
-        PrintWriter out = new PrintWriter(said);
+        StringWriter output = new StringWriter();
+        PrintWriter out = new PrintWriter(output);
         String report = folder.resolve("report.html").toString();
         assertThat(Grey.run(
                         out,
@@ -63,8 +63,8 @@ class OwnStrategyTest {
                         manifest.toString(),
                         "--report",
                         report))
-                .as("exit code of %s", said)
+                .as("exit code of %s", output)
                 .isEqualTo(code);
-        return said.toString();
+        return output.toString();
     }
 }

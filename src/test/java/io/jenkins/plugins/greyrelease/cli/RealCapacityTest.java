@@ -30,7 +30,7 @@ class RealCapacityTest {
     private static final int APPS = Integer.getInteger("grey.apps", 500);
 
     /** The expected CSV columns for the apps whose correct advice is known. */
-    private static final Map<String, List<String>> RIGHT = new TreeMap<>(Map.of(
+    private static final Map<String, List<String>> EXPECTED = new TreeMap<>(Map.of(
             // The busiest of five pods peaked at 600 MiB once.
             "cart", List.of("2", "800m", "too large", "2Gi", "690Mi", "too large", "CPU", "08–18"),
             "search", List.of("500m", "1500m", "too small", "512Mi", "640Mi", "too small", "CPU", "all day"),
@@ -190,11 +190,11 @@ class RealCapacityTest {
                   - {name: b, context: b, credentials: b}
                 """.formatted(server.url()));
             String credentials = shell.path("credentials").toString();
-            long begin = System.nanoTime();
+            long startNanos = System.nanoTime();
             int code = shell.grey(
                     "capacity", "--fleet", fleet, "--credentials", credentials, "--report", CSV + "," + HTML);
             System.out.println(shell.out() + shell.err());
-            System.out.printf("%d apps in %.1f s%n", APPS + 6, (System.nanoTime() - begin) / 1e9);
+            System.out.printf("%d apps in %.1f s%n", APPS + 6, (System.nanoTime() - startNanos) / 1e9);
             assertThat(code).isZero();
             advised = shell.out();
             String[] apply = {
@@ -205,7 +205,7 @@ class RealCapacityTest {
             assertThat(shell.grey(apply)).isEqualTo(ExitCodes.BAD_INPUT);
             assertThat(shell.err()).contains("what shop/cart requests fits what it used");
         }
-        assertThat(said()).isEqualTo(RIGHT);
+        assertThat(reportedAdvice()).isEqualTo(EXPECTED);
         assertThat(advised)
                 .contains("search was killed 2 times for too little memory")
                 .contains("metrics of 144 of 168 hours in b")
@@ -214,18 +214,18 @@ class RealCapacityTest {
                 .contains("the figures are of all versions");
     }
 
-    private static Map<String, List<String>> said() throws IOException {
-        Map<String, List<String>> said = new TreeMap<>();
+    private static Map<String, List<String>> reportedAdvice() throws IOException {
+        Map<String, List<String>> advice = new TreeMap<>();
         for (SheetRows.Row row : SheetRows.of(Files.readString(CSV)).rows()) {
             List<String> all = row.fields();
             if (all.get(0).equals("shop") && !all.get(2).isEmpty()) {
-                said.put(
+                advice.put(
                         all.get(1),
                         IntStream.of(5, 7, 8, 9, 11, 12, 15, 16)
                                 .mapToObj(all::get)
                                 .toList());
             }
         }
-        return said;
+        return advice;
     }
 }

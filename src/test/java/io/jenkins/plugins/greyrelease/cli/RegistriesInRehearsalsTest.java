@@ -72,8 +72,8 @@ class RegistriesInRehearsalsTest {
         return trace;
     }
 
-    private static boolean marked(Trace trace, String words) {
-        return trace.marks().stream().map(Mark::text).anyMatch(text -> text.contains(words));
+    private static boolean marked(Trace trace, String expected) {
+        return trace.marks().stream().map(Mark::text).anyMatch(text -> text.contains(expected));
     }
 
     @Test
@@ -91,7 +91,7 @@ class RegistriesInRehearsalsTest {
     }
 
     @Test
-    void anImageIsBuiltFromWhatIsAssumedSyncedAndReleasedByItsDigest() {
+    void imageIsBuiltFromAssumedInputsSyncedAndReleasedByDigest() {
         String base = "docker.io/library/eclipse-temurin:17-jre";
         String pipeline = "def image = buildImage(app: 'cart', base: '" + base
                 + "', artifact: 'target/cart.jar', tag: '2', registry: 'test/shop')\n"
@@ -120,7 +120,7 @@ class RegistriesInRehearsalsTest {
     }
 
     @Test
-    void aPipelineThatOnlyBringsAnImageElsewhereIsRehearsed() {
+    void pipelineThatOnlyCopiesAnImageIsRehearsed() {
         String sync = "harborSync(image: 'test.example/shop/tool:7', to: ['gd9', 'sh2'])\n";
         assertThat(rehearse(sync).result()).isEqualTo("SUCCESS");
         assertThat(log)
@@ -135,7 +135,7 @@ class RegistriesInRehearsalsTest {
     }
 
     @Test
-    void anImageThatOneRegistryLacksIsRefusedWithNothingChanged() {
+    void imageMissingInOneRegistryIsRejectedWithoutChanges() {
         Trace trace = rehearse(RELEASE, "image-missing=sh2");
         assertThat(trace.outcomes()).allMatch(each -> each.result() == ClusterOutcome.Result.UNCHANGED);
         assertThat(trace.failure())
@@ -155,20 +155,20 @@ class RegistriesInRehearsalsTest {
     }
 
     @Test
-    void whatIsWrongWithTheNewImageIsWrongFromEveryRegistry() {
+    void brokenImageFaultAppliesToEveryRegistry() {
         Trace trace = rehearse(RELEASE, "broken-image");
         assertThat(trace.result()).isEqualTo("FAILURE");
         assertThat(trace.outcomes()).noneMatch(each -> each.result().open());
     }
 
     @Test
-    void aReleaseThatIsTakenBackLaterFindsTheOldImage() {
+    void laterRollbackFindsTheOldImage() {
         Trace trace = rehearse(RELEASE + "rollback(app: 'cart', clusters: ['gd9-a', 'sh2-a'])\n");
         assertThat(trace.result()).as(trace::failure).isEqualTo("SUCCESS");
     }
 
     @Test
-    void aReleaseIsTakenBackWhileARegistryIsDown() {
+    void rollbackSucceedsWhileARegistryIsDown() {
         Trace trace = rehearse(
                 RELEASE + RELEASE.replace("cart:2", "cart:3") + "sleep(time: 3, unit: 'HOURS')\n"
                         + "rollback(app: 'cart', clusters: ['gd9-a', 'sh2-a'])\n",
@@ -179,7 +179,7 @@ class RegistriesInRehearsalsTest {
     }
 
     @Test
-    void whatIsAssumedNamesTheStepThatNeedsIt() {
+    void assumptionsNameTheStepThatNeedsThem() {
         Trace trace = rehearse("node {\n"
                 + "writeFile(file: 'bases/tomcat/image.yaml', text: 'from: docker.io/tomcat:10\\n"
                 + "files:\\n"
@@ -197,7 +197,7 @@ class RegistriesInRehearsalsTest {
     }
 
     @Test
-    void aDockerfileIsRehearsedUpToTheTagOfAnImageThatStandsForIt() {
+    void dockerfileBuildIsRehearsedWithAPlaceholderImage() {
         Trace trace = rehearse("node {\n"
                 + "writeFile(file: 'bases/php/Dockerfile', text: 'FROM docker.io/php:8\\nCOPY conf /etc/php')\n"
                 + "def image = buildBaseImage(type: 'php', definition: 'bases/php', tag: '8.1', registry: 'test')\n"
@@ -213,7 +213,7 @@ class RegistriesInRehearsalsTest {
     }
 
     @Test
-    void aFaultOfARegistryThatIsNotThereIsRefused() {
+    void faultForAnUnknownRegistryIsRejected() {
         assertThatThrownBy(() -> rehearse(RELEASE, "image-missing=sh3", "registry-down=gd9-a"))
                 .isInstanceOf(BadArgumentsException.class)
                 .hasMessageContaining("the fleet has no registry 'sh3'; did you mean 'sh2'?; it has test, gd9, sh2")
@@ -221,7 +221,7 @@ class RegistriesInRehearsalsTest {
     }
 
     @Test
-    void aReplicationIsRehearsedWithAPolicyThatSaysItIsAssumed() {
+    void replicationIsRehearsedWithAnAssumedPolicy() {
         Trace trace = rehearse(
                 "harborSync(image: 'test.example/shop/cart:2', to: ['gd9', 'sh2'], via: 'replication')\n" + RELEASE);
 

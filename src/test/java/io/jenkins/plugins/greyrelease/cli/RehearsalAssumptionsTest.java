@@ -167,7 +167,7 @@ class RehearsalAssumptionsTest {
     }
 
     @Test
-    void anAnswerGivesTheContentOfAFileThatACommandWrites() throws IOException {
+    void cannedAnswerSuppliesTheContentOfAGeneratedFile() throws IOException {
         shell.file(
                 "rehearsal.yaml",
                 "answers:\n- step: readFile\n  match: web.yaml\n  output: |\n"

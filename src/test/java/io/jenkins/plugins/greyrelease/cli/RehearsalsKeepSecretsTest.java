@@ -20,7 +20,8 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @ResourceLock("loggers")
 class RehearsalsKeepSecretsTest {
     private static final Marks MARKS = new Marks(20_261_122);
-    private static final Set<String> OWN = Set.of("k8s/cart.yaml", "k8s/login.yaml", "rehearsal.yaml", "fleet.yaml");
+    private static final Set<String> INPUT_FILES =
+            Set.of("k8s/cart.yaml", "k8s/login.yaml", "rehearsal.yaml", "fleet.yaml");
 
     private static final String JENKINSFILE = """
         jiraChange(issue: 'CHG-1', require: 'Approved')
@@ -77,17 +78,17 @@ class RehearsalsKeepSecretsTest {
             """.formatted(image, password, password);
     }
 
-    private void clean(int code, String... more) throws IOException {
+    private void assertNoLeaks(int code, String... more) throws IOException {
         Leaks leaks = new Leaks(MARKS);
-        try (Overheard ears = new Overheard()) {
+        try (Overheard logCapture = new Overheard()) {
             assertThat(shell.rehearse(dir.resolve("Jenkinsfile").toString(), arguments(more)))
                     .as(() -> shell.out() + shell.err())
                     .isEqualTo(code);
-            assertThat(ears.heard()).contains("gd9-a shop/cart release ", "Jira: ");
-            leaks.in("the log", ears.heard());
+            assertThat(logCapture.output()).contains("gd9-a shop/cart release ", "Jira: ");
+            leaks.in("the log", logCapture.output());
         }
         leaks.in("what it prints", shell.out()).in("what it complains", shell.err());
-        leaks.in(dir, OWN);
+        leaks.in(dir, INPUT_FILES);
         assertThat(leaks.found()).isEmpty();
     }
 
@@ -102,14 +103,14 @@ class RehearsalsKeepSecretsTest {
     }
 
     @Test
-    void aReleaseThatChangesAPasswordTellsItToNobody() throws IOException {
-        clean(0, "--vote", "alice", "--debug");
+    void releaseThatChangesAPasswordDoesNotLeakIt() throws IOException {
+        assertNoLeaks(0, "--vote", "alice", "--debug");
         assertThat(shell.read("report.html")).as("what voters were shown").contains("DB_PASSWORD");
-        clean(0, "--vote", "alice", "--json");
+        assertNoLeaks(0, "--vote", "alice", "--json");
     }
 
     @Test
-    void aReleaseThatFailsTellsItToNobody() throws IOException {
-        clean(1, "--fault", "broken-image:never-ready", "--debug");
+    void failedReleaseLeaksNoPassword() throws IOException {
+        assertNoLeaks(1, "--fault", "broken-image:never-ready", "--debug");
     }
 }

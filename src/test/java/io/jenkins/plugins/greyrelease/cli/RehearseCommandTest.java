@@ -38,7 +38,7 @@ class RehearseCommandTest {
     }
 
     @Test
-    void aGoodReleaseEndsWithZeroAndAReport() throws Exception {
+    void successfulReleaseExitsWithZeroAndWritesAReport() throws Exception {
         assertThat(grey()).isEqualTo(ExitCodes.OK);
         assertThat(out.toString()).contains("Finished: SUCCESS", "Rehearsed.", "seed 1");
         assertThat(Files.readString(dir.resolve("report.html"))).contains("cart in a", "cart in b", "Rehearsed");
@@ -55,19 +55,19 @@ class RehearseCommandTest {
     }
 
     @Test
-    void aFaultWhoseBatchNeverComesIsNotPassedOverInSilence() {
+    void faultThatNeverTriggersIsReported() {
         assertThat(grey("--fault", "load=x3@batch:7")).isEqualTo(ExitCodes.OK);
         assertThat(out.toString()).contains("a fault never began, since no batch 7 started: the load is 3 times");
     }
 
-    private int drawn(String... args) {
+    private int run(String... args) {
         return Grey.run(new PrintWriter(out), new PrintWriter(err), args);
     }
 
     @Test
-    void aReleaseIsDrawnFromTheSeedWhereNoJenkinsfileIsGiven() {
+    void releaseIsGeneratedFromTheSeedWithoutAJenkinsfile() {
         Path report = dir.resolve("drawn.html");
-        assertThat(drawn("rehearse", "--seed", "8122", "--report", report.toString()))
+        assertThat(run("rehearse", "--seed", "8122", "--report", report.toString()))
                 .isEqualTo(ExitCodes.FAILED);
         assertThat(out.toString()).contains("check 2 says no").contains("the process that releases dies");
         assertThat(report).content().contains("a release drawn from seed 8122");
@@ -77,7 +77,7 @@ class RehearseCommandTest {
     void trafficReleasesAreGeneratedFromTheSeed() {
         Path report = dir.resolve("traffic.html");
 
-        assertThat(drawn("rehearse", "--seed", "0", "--traffic", "--report", report.toString()))
+        assertThat(run("rehearse", "--seed", "0", "--traffic", "--report", report.toString()))
                 .isEqualTo(ExitCodes.OK);
 
         assertThat(out.toString()).contains("of the requests of HTTPRoute/shop");
@@ -85,22 +85,22 @@ class RehearseCommandTest {
     }
 
     @Test
-    void generatedTrafficDoesNotGoWithAJenkinsfile() {
+    void trafficOptionIsRejectedWithAJenkinsfile() {
         assertThat(grey("--traffic")).isEqualTo(ExitCodes.BAD_INPUT);
         assertThat(err.toString()).contains("--traffic generates its own releases");
     }
 
     @Test
-    void aDrawnReleaseBringsItsOwnFaults() {
-        assertThat(drawn("rehearse", "--seed", "1", "--fault", "broken-image")).isEqualTo(ExitCodes.BAD_INPUT);
-        assertThat(drawn("rehearse")).isEqualTo(ExitCodes.BAD_INPUT);
+    void faultOptionIsRejectedForAGeneratedRelease() {
+        assertThat(run("rehearse", "--seed", "1", "--fault", "broken-image")).isEqualTo(ExitCodes.BAD_INPUT);
+        assertThat(run("rehearse")).isEqualTo(ExitCodes.BAD_INPUT);
         assertThat(err.toString())
                 .contains("--fault: goes with a Jenkinsfile")
                 .contains("say which Jenkinsfile to rehearse, or --seed N");
     }
 
     @Test
-    void aBrokenImageEndsAllOldWithOneAndNoCapacityLost() throws Exception {
+    void brokenImageRollsBackWithExitCode1AndNoCapacityLoss() throws Exception {
         assertThat(grey("--fault", "broken-image", "--json")).isEqualTo(ExitCodes.FAILED);
         var json = new ObjectMapper().readTree(out.toString());
         assertThat(json.at("/outcomes/0/result").asText()).isEqualTo("ROLLED_BACK");
@@ -112,7 +112,7 @@ class RehearseCommandTest {
     }
 
     @Test
-    void aCheckThatFindsNoPodIsNotAskedWhereSomebodyScaledTheAppToZero() throws Exception {
+    void checkIsSkippedInAClusterScaledToZero() throws Exception {
         Files.writeString(
                 jenkinsfile,
                 "node { sleep 60\n canaryBatch(app: 'cart', image: 'r/cart:2', clusters: ['live', 'standby'],"
@@ -133,7 +133,7 @@ class RehearseCommandTest {
     }
 
     @Test
-    void aClusterThatIsAwayInBatchTwoIsWaitedForAndThenGoesOn() throws Exception {
+    void releaseResumesAfterAClusterOutageInBatchTwo() throws Exception {
         Path trace = dir.resolve("t");
         assertThat(grey("--fault", "cluster-down=b@batch:2+10m", "--trace", trace.toString()))
                 .isEqualTo(ExitCodes.OK);
@@ -148,7 +148,7 @@ class RehearseCommandTest {
     }
 
     @Test
-    void badInputOfEveryKindEndsWithTwoAndOneMessage() throws Exception {
+    void invalidInputExitsWithCode2WithoutAStackTrace() throws Exception {
         assertThat(grey("--fault", "broken-imgae")).isEqualTo(ExitCodes.BAD_INPUT);
         assertThat(grey("--manifests", dir.resolve("none.yaml").toString())).isEqualTo(ExitCodes.BAD_INPUT);
         Path fleet = Files.writeString(dir.resolve("fleet.yaml"), "clusters: [");
@@ -164,7 +164,7 @@ class RehearseCommandTest {
     }
 
     @Test
-    void theCommandToRepeatHasEverythingButTheFilesWritten() throws Exception {
+    void replayCommandHasAllOptionsExceptOutputFiles() throws Exception {
         assertThat(grey(
                         "--approve",
                         "never",

@@ -112,7 +112,7 @@ class ReleaseLogTest {
             true  | manualApproval(message: 'Continue?')
             true  | isolatePod(TARGET, pod: 'worst'); sh './smoke-test.sh'
             """)
-    void onlyAStepThatCanFailForWhatItFindsCountsAsACheck(boolean counts, String block) throws IOException {
+    void onlyStepsThatCanFailTheBatchCountAsChecks(boolean counts, String block) throws IOException {
         String pipeline = "node { canaryBatch(TARGET, image: 'cart:2', batches: [1, 'rest'], clusters: ['east']) { if"
                 + " (env.GREY_BATCH == '1') { " + block + " } } }";
 

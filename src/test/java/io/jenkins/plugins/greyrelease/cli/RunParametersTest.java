@@ -22,7 +22,7 @@ import picocli.CommandLine.Mixin;
 /** Tests that {@code grey run} offers every parameter of {@code canaryBatch} with the same meaning. */
 class RunParametersTest {
     /** The other arguments that a parameter requires. */
-    private static final Map<String, Map<String, String>> TOGETHER = Map.of(
+    private static final Map<String, Map<String, String>> REQUIRED_WITH = Map.of(
             "maxFailedClusters", Map.of("onFailure", "continue"),
             "manifest", Map.of("image", ""));
 
@@ -50,7 +50,7 @@ class RunParametersTest {
     }
 
     /** Returns a value that differs from the default. */
-    private static String other(Parameter<?> parameter) {
+    private static String nonDefaultValue(Parameter<?> parameter) {
         if (parameter.name().equals("patch")) {
             return "{spec: {template: {spec: {priorityClassName: high}}}}";
         }
@@ -66,17 +66,17 @@ class RunParametersTest {
         };
     }
 
-    private static ReleaseRequest asked(Map<String, String> arguments) {
-        List<String> words = new ArrayList<>(List.of("--app", "shop/cart"));
+    private static ReleaseRequest parse(Map<String, String> arguments) {
+        List<String> args = new ArrayList<>(List.of("--app", "shop/cart"));
         arguments.forEach((name, value) -> {
-            words.add(option(name));
+            args.add(option(name));
             if (!value.equals("true")) {
-                words.add(value);
+                args.add(value);
             }
         });
-        Asked asked = new Asked();
-        new CommandLine(asked).parseArgs(words.toArray(String[]::new));
-        return asked.release.request(List.of());
+        Asked parsed = new Asked();
+        new CommandLine(parsed).parseArgs(args.toArray(String[]::new));
+        return parsed.release.request(List.of());
     }
 
     @ParameterizedTest
@@ -91,30 +91,30 @@ class RunParametersTest {
     @ParameterizedTest
     @MethodSource("thoseAboutTheRelease")
     void eachOptionMeansWhatItsParameterMeans(Parameter<?> parameter) {
-        Map<String, String> usual = new HashMap<>(Map.of("image", "cart:2", "batches", "1,rest"));
-        Map<String, String> given = new HashMap<>(usual);
-        given.putAll(TOGETHER.getOrDefault(parameter.name(), Map.of()));
-        given.put(parameter.name(), other(parameter));
+        Map<String, String> defaults = new HashMap<>(Map.of("image", "cart:2", "batches", "1,rest"));
+        Map<String, String> given = new HashMap<>(defaults);
+        given.putAll(REQUIRED_WITH.getOrDefault(parameter.name(), Map.of()));
+        given.put(parameter.name(), nonDefaultValue(parameter));
         given.values().removeIf(String::isEmpty);
 
         Map<String, Object> step = new HashMap<>(given);
         step.put("app", "cart");
         step.put("namespace", "shop");
-        assertThat(asked(given))
+        assertThat(parse(given))
                 .isEqualTo(ReleaseRequest.of(StepCatalog.CANARY_BATCH, step))
-                .isNotEqualTo(asked(usual));
+                .isNotEqualTo(parse(defaults));
     }
 
     @Test
-    void clustersToLeaveOutAreNamedWithCommas() {
+    void excludedClustersAreCommaSeparated() {
         Map<String, Object> step = Map.of(
                 "app", "cart", "namespace", "shop", "image", "cart:2", "batches", "rest", "without", List.of("a", "b"));
-        assertThat(asked(Map.of("image", "cart:2", "batches", "rest", "without", "a,b")))
+        assertThat(parse(Map.of("image", "cart:2", "batches", "rest", "without", "a,b")))
                 .isEqualTo(ReleaseRequest.of(StepCatalog.CANARY_BATCH, step));
     }
 
     @Test
-    void anEarlierVersionTakesWhatRollbackHas() {
+    void earlierUsesOnlyTheParametersOfRollback() {
         Map<String, Object> step = Map.of(
                 "app",
                 "cart",
@@ -129,7 +129,7 @@ class RunParametersTest {
                 "spread",
                 "even");
         // soak is not a parameter of rollback.
-        assertThat(asked(Map.of(
+        assertThat(parse(Map.of(
                         "earlier", "cart:1", "batches", "1,rest", "supersede", "true", "spread", "even", "soak", "5m")))
                 .isEqualTo(ReleaseRequest.of(StepCatalog.ROLLBACK, step));
     }

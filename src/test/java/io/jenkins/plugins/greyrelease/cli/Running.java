@@ -11,25 +11,25 @@ import java.util.concurrent.TimeUnit;
 /** A command that runs in the background while a test runs other commands. */
 public final class Running {
     private final CompletableFuture<Integer> code = new CompletableFuture<>();
-    private final Said said = new Said();
+    private final Said output = new Said();
     private final Thread thread;
 
     /** Starts the command and waits until it has printed this text. */
-    public Running(String until, String... words) throws Exception {
-        PrintWriter out = new PrintWriter(said, true);
-        thread = new Thread(() -> code.complete(Grey.run(out, out, words)));
+    public Running(String until, String... args) throws Exception {
+        PrintWriter out = new PrintWriter(output, true);
+        thread = new Thread(() -> code.complete(Grey.run(out, out, args)));
         thread.start();
         until(until);
     }
 
     /** Waits until the command has printed this text. */
     public void until(String text) throws Exception {
-        said.when(text).get(LastResort.MINUTES, TimeUnit.MINUTES);
+        output.when(text).get(LastResort.MINUTES, TimeUnit.MINUTES);
     }
 
     /** Returns all output so far. */
-    public String said() {
-        return said.toString();
+    public String output() {
+        return output.toString();
     }
 
     public boolean ended() {
@@ -50,21 +50,21 @@ public final class Running {
         private final Map<String, CompletableFuture<Void>> awaited = new ConcurrentHashMap<>();
 
         CompletableFuture<Void> when(String text) {
-            CompletableFuture<Void> there = awaited.computeIfAbsent(text, none -> new CompletableFuture<>());
-            tell();
-            return there;
+            CompletableFuture<Void> printed = awaited.computeIfAbsent(text, none -> new CompletableFuture<>());
+            notifyWaiters();
+            return printed;
         }
 
         @Override
-        public void write(String said, int from, int length) {
-            super.write(said, from, length);
-            tell();
+        public void write(String output, int from, int length) {
+            super.write(output, from, length);
+            notifyWaiters();
         }
 
-        private void tell() {
-            awaited.forEach((text, there) -> {
+        private void notifyWaiters() {
+            awaited.forEach((text, printed) -> {
                 if (toString().contains(text)) {
-                    there.complete(null);
+                    printed.complete(null);
                 }
             });
         }

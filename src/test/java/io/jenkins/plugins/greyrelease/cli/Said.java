@@ -6,17 +6,17 @@ import java.util.concurrent.CompletableFuture;
 /** Captures a command's output, and completes a future when the expected text appears. */
 public final class Said extends StringWriter {
     public final CompletableFuture<Void> awaited = new CompletableFuture<>();
-    private final String what;
+    private final String expected;
 
-    /** @param what the text to wait for */
-    public Said(String what) {
-        this.what = what;
+    /** @param expected the text to wait for */
+    public Said(String expected) {
+        this.expected = expected;
     }
 
     @Override
     public void write(String text, int from, int length) {
         super.write(text, from, length);
-        if (toString().contains(what)) {
+        if (toString().contains(expected)) {
             awaited.complete(null);
         }
     }

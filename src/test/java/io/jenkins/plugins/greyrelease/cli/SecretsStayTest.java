@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @ResourceLock("loggers")
 class SecretsStayTest {
     private static final Marks MARKS = new Marks(20_261_121);
-    private static final Set<String> OWN = Set.of(
+    private static final Set<String> INPUT_FILES = Set.of(
             "credentials/sonar",
             "credentials/jira",
             "credentials/robot",
@@ -52,7 +52,7 @@ class SecretsStayTest {
     static void serve() throws IOException {
         clusters = ServedClusters.of(List.of("gd9-a"), List.of("shop/cart"), MARKS.token("token of a cluster"));
         echo = new EchoServer();
-        echo.gives(MARKS.token("token of a token server"));
+        echo.setToken(MARKS.token("token of a token server"));
     }
 
     @AfterAll
@@ -87,7 +87,7 @@ class SecretsStayTest {
             sonarqube: {url: 'http://%1$s', credentials: sonar}
             jira: {url: 'http://%1$s', credentials: jira}
             %2$s
-            """.formatted(echo.place(), more);
+            """.formatted(echo.hostAndPort(), more);
     }
 
     private static String echoing(String user) {
@@ -97,22 +97,22 @@ class SecretsStayTest {
             clusters: [{name: echo, cluster: {server: 'http://%s'}}]
             contexts: [{name: echo, context: {cluster: echo, user: me}}]
             users: [{name: me, user: {%s}}]
-            """.formatted(echo.place(), user);
+            """.formatted(echo.hostAndPort(), user);
     }
 
     /** Runs the command and checks all its output for leaks. */
-    private String clean(String line, String... more) {
-        List<String> words = new ArrayList<>(List.of(line.split(" +")));
-        words.addAll(List.of(more));
-        words.add("--debug");
+    private String runWithoutLeaks(String line, String... more) {
+        List<String> args = new ArrayList<>(List.of(line.split(" +")));
+        args.addAll(List.of(more));
+        args.add("--debug");
         Leaks leaks = new Leaks(MARKS);
-        try (Overheard ears = new Overheard()) {
-            shell.grey(words.toArray(String[]::new));
-            logged = ears.heard();
+        try (Overheard logCapture = new Overheard()) {
+            shell.grey(args.toArray(String[]::new));
+            logged = logCapture.output();
             leaks.in("the log of " + line, logged);
         }
         leaks.in("what " + line + " prints", shell.out()).in("what " + line + " complains", shell.err());
-        leaks.in(dir, OWN);
+        leaks.in(dir, INPUT_FILES);
         assertThat(leaks.found()).isEmpty();
         return shell.out() + shell.err();
     }
@@ -137,14 +137,14 @@ class SecretsStayTest {
     @EnumSource(
             mode = EnumSource.Mode.EXCLUDE,
             names = {"TROUBLE", "CUT"})
-    void stepsAtSystemsThatRepeatWhatTheyAreTold(EchoServer.Manner manner) throws IOException {
+    void stepsLeakNoSecretsEchoedByServices(EchoServer.Manner manner) throws IOException {
         echo.answer(manner);
-        int before = echo.told();
-        shell.file("image.yaml", "from: " + echo.place() + "/java:17\n");
-        String file = shell.file("Jenkinsfile", steps().replace("IMAGE", echo.place() + "/shop/cart"));
+        int before = echo.authorizedRequests();
+        shell.file("image.yaml", "from: " + echo.hostAndPort() + "/java:17\n");
+        String file = shell.file("Jenkinsfile", steps().replace("IMAGE", echo.hostAndPort() + "/shop/cart"));
         String report = dir.resolve("report.html").toString();
-        String said = clean("run " + file + " --directory " + dir + " --report " + report, of("gd9-a"));
-        assertThat(said)
+        String output = runWithoutLeaks("run " + file + " --directory " + dir + " --report " + report, of("gd9-a"));
+        assertThat(output)
                 .contains(
                         "sonar failed",
                         "task failed",
@@ -154,25 +154,25 @@ class SecretsStayTest {
                         "build failed",
                         "base failed");
         assertThat(logged).contains("SonarQube: ", "Jira: ", "registry test: ");
-        assertThat(echo.told()).isGreaterThan(before + 3);
+        assertThat(echo.authorizedRequests()).isGreaterThan(before + 3);
     }
 
     @ParameterizedTest
     // Covers responses that are parsed as a Status, responses that are not, and responses that appear successful.
     @EnumSource(names = {"FORBIDDEN", "UNAUTHORIZED", "PAGE", "STRANGE", "ELSEWHERE"})
-    void clustersThatRepeatWhatTheyAreTold(EchoServer.Manner manner) {
+    void commandsLeakNoSecretsEchoedByClusters(EchoServer.Manner manner) {
         echo.answer(manner);
-        int before = echo.told();
-        assertThat(clean("status", of("away"))).contains("away");
+        int before = echo.authorizedRequests();
+        assertThat(runWithoutLeaks("status", of("away"))).contains("away");
         assertThat(logged).contains("cluster away: list deployments (GET): ");
-        clean("doctor", of("away"));
-        clean("plan --against live --app shop/cart --image cart:2 --batches rest", of("away"));
-        clean("images --type java", of("away"));
-        assertThat(clean("autoscale " + dir.resolve("autoscale.yaml") + " --dry-run", of("away")))
+        runWithoutLeaks("doctor", of("away"));
+        runWithoutLeaks("plan --against live --app shop/cart --image cart:2 --batches rest", of("away"));
+        runWithoutLeaks("images --type java", of("away"));
+        assertThat(runWithoutLeaks("autoscale " + dir.resolve("autoscale.yaml") + " --dry-run", of("away")))
                 .contains("away");
         String context = "--context echo --kubeconfig " + dir.resolve("echoing");
-        assertThat(clean("status " + context)).contains("echo");
-        assertThat(echo.told()).isGreaterThan(before + 3);
+        assertThat(runWithoutLeaks("status " + context)).contains("echo");
+        assertThat(echo.authorizedRequests()).isGreaterThan(before + 3);
     }
 
     @Test
@@ -182,11 +182,11 @@ class SecretsStayTest {
                 "canaryBatch(app: 'cart', namespace: 'shop', image: 'cart:2', batches: ['rest'], maxSurge: '100%') {\n"
                         + "  manualApproval message: 'Go on?'\n}");
         String report = dir.resolve("report.html").toString();
-        assertThat(clean("run " + file + " --yes --report " + report, of("gd9-a")))
+        assertThat(runWithoutLeaks("run " + file + " --yes --report " + report, of("gd9-a")))
                 .contains("RELEASED");
         assertThat(shell.read("report.html")).as("what is searched for secrets").contains("cart in gd9-a", "Go on?");
-        assertThat(clean("status --app shop/cart", of("gd9-a"))).contains("cart:2");
-        String kept = clusters.kept("gd9-a");
+        assertThat(runWithoutLeaks("status --app shop/cart", of("gd9-a"))).contains("cart:2");
+        String kept = clusters.storedObjects("gd9-a");
         assertThat(kept).contains("kind: \"Deployment\"", "kind: \"ConfigMap\"", "cart:2");
         assertThat(new Leaks(MARKS).in("the cluster", kept).found()).isEmpty();
     }
@@ -213,22 +213,22 @@ class SecretsStayTest {
                 echoing("exec: {command: login, args: ['" + secret + "']}"));
         for (String text : bad) {
             shell.file("echoing", text);
-            clean("status --context echo --kubeconfig " + dir.resolve("echoing"));
+            runWithoutLeaks("status --context echo --kubeconfig " + dir.resolve("echoing"));
             // Errors in a fleet file quote its keys, which are not expected to hold secrets.
             if (!text.startsWith("{")) {
                 shell.file("fleet.yaml", text + "\n");
-                clean("status", of("gd9-a"));
+                runWithoutLeaks("status", of("gd9-a"));
             }
         }
         shell.file("fleet.yaml", fleet(""));
         echo.answer(EchoServer.Manner.FORBIDDEN);
         shell.file("credentials/cluster", secret + "\n" + secret);
-        assertThat(clean("status", of("away"))).contains("away");
+        assertThat(runWithoutLeaks("status", of("away"))).contains("away");
         String pem = "-----BEGIN CERTIFICATE-----\n" + secret + "\n-----END CERTIFICATE-----\n";
         shell.file("credentials/cluster", pem + pem.replace("CERTIFICATE", "PRIVATE KEY"));
-        clean("status", of("away"));
+        runWithoutLeaks("status", of("away"));
         shell.file("fleet.yaml", fleet("").replace("http://", "http://me:" + secret + "@"));
-        assertThat(clean("status", of("gd9-a"))).contains("has a user or password in it");
+        assertThat(runWithoutLeaks("status", of("gd9-a"))).contains("has a user or password in it");
     }
 
     private static String base64(String text) {

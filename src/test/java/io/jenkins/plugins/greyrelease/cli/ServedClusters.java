@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
  */
 public final class ServedClusters implements AutoCloseable {
     private static final double PACE = 40;
-    private static final List<Kind<? extends HasMetadata>> KEPT = List.of(
+    private static final List<Kind<? extends HasMetadata>> STORED_KINDS = List.of(
             Kind.DEPLOYMENT, Kind.REPLICA_SET, Kind.POD, Kind.CONFIG_MAP, Kind.LEASE, Kind.EVENT, Kind.HPA, Kind.PDB);
 
     public static final String TOKEN = "secret-of-the-test";
@@ -65,9 +65,9 @@ public final class ServedClusters implements AutoCloseable {
     }
 
     /** Returns a cluster's stored objects as YAML, excluding Secrets. */
-    String kept(String cluster) {
+    String storedObjects(String cluster) {
         ApiServer server = simulation.fleet().cluster(cluster).server();
-        return KEPT.stream()
+        return STORED_KINDS.stream()
                 .flatMap(kind -> server.list(kind, null, null).stream())
                 .map(Serialization::asYaml)
                 .collect(Collectors.joining("---\n"));

@@ -39,11 +39,11 @@ public final class Shell {
 
     /** Runs the command. Its output replaces the previously captured output. */
     public int grey(String... args) {
-        StringWriter said = new StringWriter();
-        StringWriter complained = new StringWriter();
-        int code = Grey.run(new PrintWriter(said), new PrintWriter(complained), args);
-        out = said.toString();
-        err = complained.toString();
+        StringWriter stdout = new StringWriter();
+        StringWriter stderr = new StringWriter();
+        int code = Grey.run(new PrintWriter(stdout), new PrintWriter(stderr), args);
+        out = stdout.toString();
+        err = stderr.toString();
         return code;
     }
 

@@ -37,13 +37,13 @@ class SimulateCommandTest {
     private Path dir;
 
     @Test
-    void theClustersOfTheReadmeAnswerToTheirKubeconfigUntilTheCommandIsStopped() throws Exception {
+    void readmeClustersAreServedUntilTheCommandIsStopped() throws Exception {
         Path kubeconfig = dir.resolve("sim.yaml");
         CompletableFuture<Integer> code = new CompletableFuture<>();
-        Said said = new Said("serving until Ctrl-C");
+        Said output = new Said("serving until Ctrl-C");
         Thread command = new Thread(() -> code.complete(Grey.run(
                 new PrintWriter(new StringWriter()),
-                new PrintWriter(said),
+                new PrintWriter(output),
                 "simulate",
                 FLEET,
                 "--manifests",
@@ -51,9 +51,9 @@ class SimulateCommandTest {
                 "--kubeconfig",
                 kubeconfig.toString())));
         command.start();
-        said.awaited.get(LastResort.MINUTES, TimeUnit.MINUTES);
+        output.awaited.get(LastResort.MINUTES, TimeUnit.MINUTES);
 
-        try (LiveScheduler scheduler = new LiveScheduler(1, failure -> said.append(failure.toString()));
+        try (LiveScheduler scheduler = new LiveScheduler(1, failure -> output.append(failure.toString()));
                 KubernetesFleet fleet = new KubernetesFleet(
                         FleetReader.read(FLEET, Files.readString(Path.of(FLEET))),
                         cluster -> new ClusterLogin.KubeconfigFile(kubeconfig, cluster.name()),
@@ -98,7 +98,7 @@ class SimulateCommandTest {
                 echo "ran in ${podExec(app: 'cart', namespace: 'shop', command: 'true').pods} pods"
                 """);
         String kubeconfig = shell.path("sim.yaml").toString();
-        Said said = new Said("serving until Ctrl-C");
+        Said output = new Said("serving until Ctrl-C");
         String[] simulate = {
             "simulate",
             fleet,
@@ -110,15 +110,15 @@ class SimulateCommandTest {
             "--writes",
             shell.path("served.jsonl").toString()
         };
-        Thread command = new Thread(() -> Grey.run(new PrintWriter(said), new PrintWriter(said), simulate));
+        Thread command = new Thread(() -> Grey.run(new PrintWriter(output), new PrintWriter(output), simulate));
         command.start();
         try {
-            said.awaited.get(LastResort.MINUTES, TimeUnit.MINUTES);
+            output.awaited.get(LastResort.MINUTES, TimeUnit.MINUTES);
             assertThat(shell.grey("run", jenkinsfile, "--fleet", fleet, "--kubeconfig", kubeconfig, "--yes"))
                     .as(shell.err())
                     .isEqualTo(ExitCodes.OK);
             assertThat(shell.out() + shell.err()).contains("ran in 10 pods");
-            assertThat(said.toString()).contains("gitlab: not served");
+            assertThat(output.toString()).contains("gitlab: not served");
         } finally {
             command.interrupt();
             command.join();
@@ -157,7 +157,7 @@ class SimulateCommandTest {
     }
 
     @Test
-    void whatCannotBeIsRefusedBeforeAnythingIsServed() {
+    void invalidOptionsAreRejectedBeforeServing() {
         Shell shell = new Shell(dir);
 
         assertThat(shell.grey("simulate", FLEET, "--pace", "0", "--port", "70000", "--app", "cart"))

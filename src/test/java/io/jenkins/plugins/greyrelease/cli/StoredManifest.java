@@ -34,7 +34,7 @@ final class StoredManifest {
             leaveInFirstBatch(kubeconfig.toString());
             ObjectNode list = JSON.createObjectNode().put("apiVersion", "v1").put("kind", "List");
             ArrayNode items = list.putArray("items");
-            for (String text : List.of(clusters.kept("gd9-a").split("(?m)^---\n"))) {
+            for (String text : List.of(clusters.storedObjects("gd9-a").split("(?m)^---\n"))) {
                 if (text.isBlank()) {
                     continue;
                 }
@@ -56,9 +56,9 @@ final class StoredManifest {
     }
 
     private static void leaveInFirstBatch(String kubeconfig) throws Exception {
-        Said said = new Said("| it runs");
-        PrintWriter out = new PrintWriter(said, true);
-        String[] words = {
+        Said output = new Said("| it runs");
+        PrintWriter out = new PrintWriter(output, true);
+        String[] arguments = {
             "run",
             "--app",
             "shop/cart",
@@ -73,9 +73,9 @@ final class StoredManifest {
             "--check",
             "echo it runs; exec sleep 300"
         };
-        Thread release = new Thread(() -> Grey.run(out, out, words));
+        Thread release = new Thread(() -> Grey.run(out, out, arguments));
         release.start();
-        said.awaited.join();
+        output.awaited.join();
         release.interrupt();
         release.join();
     }

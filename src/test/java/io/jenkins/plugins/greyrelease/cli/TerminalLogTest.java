@@ -14,7 +14,7 @@ class TerminalLogTest {
     @TempDir
     private Path dir;
 
-    private String complaints(String... more) throws Exception {
+    private String stderr(String... more) throws Exception {
         Path file = Files.writeString(
                 dir.resolve("Jenkinsfile"),
                 "canaryBatch(app: 'cart', namespace: 'shop', image: 'cart:2', batches: ['rest']) { echo 'fine' }");
@@ -30,9 +30,9 @@ class TerminalLogTest {
     }
 
     @Test
-    void nothingIsShownOfTheLogUnlessSomebodyAsks() throws Exception {
-        assertThat(complaints()).doesNotContain("INFO").doesNotContain("shop/cart release ");
-        assertThat(complaints("--debug"))
+    void logIsShownOnlyWithDebug() throws Exception {
+        assertThat(stderr()).doesNotContain("INFO").doesNotContain("shop/cart release ");
+        assertThat(stderr("--debug"))
                 .containsPattern("\\d INFO cluster-1 shop/cart release \\w+: begins release")
                 .containsPattern("\\d FINE cluster-1 shop/cart release \\w+: batch 1: ");
     }

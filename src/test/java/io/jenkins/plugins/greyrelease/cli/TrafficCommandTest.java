@@ -45,39 +45,39 @@ class TrafficCommandTest {
         served.close();
     }
 
-    private String[] words(String map, String... more) {
-        List<String> words = new ArrayList<>(List.of("traffic", map, "--context", "gd9-a", "--kubeconfig", kubeconfig));
-        words.addAll(List.of(more));
-        return words.toArray(String[]::new);
+    private String[] args(String map, String... more) {
+        List<String> args = new ArrayList<>(List.of("traffic", map, "--context", "gd9-a", "--kubeconfig", kubeconfig));
+        args.addAll(List.of(more));
+        return args.toArray(String[]::new);
     }
 
     @Test
     void aFileHasTheAddressesOfAllPods() throws Exception {
         Path rules = dir.resolve("rules.json");
         Running command =
-                new Running("has other rules", words("shop/edge-rules", "--write", rules.toString(), "--serve", "0"));
+                new Running("has other rules", args("shop/edge-rules", "--write", rules.toString(), "--serve", "0"));
         assertThat(Files.readString(rules).split(":8080")).hasSize(11);
-        assertThat(command.said()).containsPattern("http://127\\.0\\.0\\.1:\\d+/ has the rules of shop/edge-rules");
+        assertThat(command.output()).containsPattern("http://127\\.0\\.0\\.1:\\d+/ has the rules of shop/edge-rules");
         assertThat(command.ctrlC()).isEqualTo(ExitCodes.OK);
     }
 
     @Test
-    void aConfigMapThatIsNotThereIsSaidAndWaitedFor() throws Exception {
-        Running command = new Running("last rules hold", words("shop/others", "--serve", "0"));
-        assertThat(command.said())
+    void missingConfigMapIsReportedAndAwaited() throws Exception {
+        Running command = new Running("last rules hold", args("shop/others", "--serve", "0"));
+        assertThat(command.output())
                 .contains("there is no ConfigMap others with the label grey-release/followed-within in namespace shop");
         assertThat(command.ctrlC()).isEqualTo(ExitCodes.OK);
     }
 
     @Test
-    void wrongWordsAreRefused() {
-        refused("is not NAMESPACE/NAME", words("edge-rules", "--serve", "0"));
-        refused("--serve PORT or --write FILE", words("shop/edge-rules"));
-        refused("'web' is not [ADDRESS:]PORT", words("shop/edge-rules", "--serve", "web"));
+    void invalidArgumentsAreRejected() {
+        assertRejected("is not NAMESPACE/NAME", args("edge-rules", "--serve", "0"));
+        assertRejected("--serve PORT or --write FILE", args("shop/edge-rules"));
+        assertRejected("'web' is not [ADDRESS:]PORT", args("shop/edge-rules", "--serve", "web"));
     }
 
-    private void refused(String why, String... words) {
-        assertThat(shell.grey(words)).isEqualTo(ExitCodes.BAD_INPUT);
-        assertThat(shell.err()).contains(why);
+    private void assertRejected(String message, String... args) {
+        assertThat(shell.grey(args)).isEqualTo(ExitCodes.BAD_INPUT);
+        assertThat(shell.err()).contains(message);
     }
 }

@@ -52,12 +52,12 @@ class VotesInRehearsalsTest {
     }
 
     @Test
-    void eachBatchHasItsOwnVotesAndTheRecordStandsInTheReportAndInItsJson() {
+    void eachBatchHasItsOwnVotesInTheTraceAndJson() {
         Trace trace = rehearse("", "dave", "dave/ops", "alice/ops", "bob/ops");
 
         assertThat(trace.result()).isEqualTo("SUCCESS");
         assertThat(trace.approvals())
-                .extracting(Approval::words)
+                .extracting(Approval::describe)
                 .containsExactly("approved by alice, bob", "approved by alice, bob");
         assertThat(trace.approvals())
                 .extracting(Approval::ballot)
@@ -75,24 +75,24 @@ class VotesInRehearsalsTest {
     }
 
     @Test
-    void oneWhoSaysNoSendsTheReleaseBack() {
+    void oneRejectionRollsTheReleaseBack() {
         Trace trace = rehearse("", "dave", "alice/ops", "bob/ops=no:wrong day");
 
         assertThat(trace.result()).isEqualTo("ABORTED");
-        assertThat(trace.approvals()).extracting(Approval::words).containsExactly("rejected by bob: wrong day");
+        assertThat(trace.approvals()).extracting(Approval::describe).containsExactly("rejected by bob: wrong day");
         assertThat(trace.outcomes()).extracting(each -> each.result().name()).containsExactly("ROLLED_BACK");
     }
 
     @Test
-    void ifNobodyIsLeftWhoCouldVoteItEnds() {
+    void approvalEndsWhenNoVotersRemain() {
         Trace trace = rehearse("", "dave", "dave/ops", "alice/ops", "eve");
 
         assertThat(trace.result()).isEqualTo("ABORTED");
         assertThat(trace.approvals())
-                .extracting(Approval::words)
+                .extracting(Approval::describe)
                 .containsExactly("withdrawn: nobody is left who would vote: 1 of 2");
         assertThat(rehearse(", timeout: '2h'", "dave", "alice/ops").approvals())
-                .extracting(Approval::words)
+                .extracting(Approval::describe)
                 .containsExactly("only 1 of 2 approved it in time");
     }
 
@@ -104,7 +104,7 @@ class VotesInRehearsalsTest {
         assertThat(trace.approvals())
                 .flatExtracting(Approval::casts)
                 .extracting(cast -> cast.vote().message() + " (" + cast.vote().from() + ") on "
-                        + cast.vote().ballot().batch() + cast.refused().orElse(""))
+                        + cast.vote().ballot().batch() + cast.objectionText().orElse(""))
                 .containsExactly(
                         "alice said yes (rehearsal) on 1/2",
                         "bob said yes (CHG-7, change 10002) on 1/2",
@@ -112,12 +112,12 @@ class VotesInRehearsalsTest {
                         "bob said yes (CHG-7, change 10004) on 2/2");
         assertThat(rehearse(", issue: 'CHG-7'", "dave", "alice/ops#ticket", "bob/ops#ticket@20m=no")
                         .approvals())
-                .extracting(Approval::words)
+                .extracting(Approval::describe)
                 .containsExactly("rejected by bob");
     }
 
     @Test
-    void whatIsNoVoteIsRefused() {
+    void votesAreParsedAndInvalidVotesRejected() {
         assertThatThrownBy(() -> Voters.of(Optional.empty(), List.of("alice=maybe")))
                 .hasMessageContaining("'alice=maybe' is no vote; allowed is NAME[/GROUP]");
         assertThat(Voters.of(Optional.empty(), List.of("alice/ops/leads@10m=no:not today", "bob"))

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the conditions that can block a drain. */
 class DrainObstaclesTest {
-    private static final String LINE =
+    private static final String SCENARIO =
             "drain with unmanaged pods, DaemonSets, local storage, a pod that ignores SIGTERM,"
                     + " an app with one replica, a budget that nothing can satisfy";
     private static final String NODE = "gd9-node-2";
@@ -119,7 +119,7 @@ class DrainObstaclesTest {
                         .build());
     }
 
-    private boolean isThere(Pod pod) {
+    private boolean exists(Pod pod) {
         return drain.server.list(Kind.POD, null, null).stream()
                 .anyMatch(each ->
                         each.getMetadata().getUid().equals(pod.getMetadata().getUid())
@@ -127,7 +127,7 @@ class DrainObstaclesTest {
     }
 
     @Test
-    @Scenario(LINE)
+    @Scenario(SCENARIO)
     void whatStandsInTheWayIsNamedBeforeAnythingIsTouchedAndOnceItIsGoneAllElseIsDrained() {
         rig.images.get("gd9").set("cart:v1", ImageBehaviour.NORMAL.ignoresTermination());
         rig.settled();
@@ -138,18 +138,18 @@ class DrainObstaclesTest {
         unsatisfiable();
         rig.time.advance(Duration.ofSeconds(30));
 
-        MaintenanceResult refused = drain.run(drain.maintenance(2, all));
-        assertThat(refused.outcome()).isEqualTo(Outcome.REFUSED);
-        assertThat(refused.reason())
+        MaintenanceResult rejected = drain.run(drain.maintenance(2, all));
+        assertThat(rejected.outcome()).isEqualTo(Outcome.REFUSED);
+        assertThat(rejected.reason())
                 .contains("shop/lonely on gd9-node-2 belongs to no controller")
                 .contains("shop/lonely on gd9-node-2 has an emptyDir volume")
                 .contains("emptyDir: 'delete'")
                 .contains("disruption budget")
                 .contains("lets no pod of shop/cart go even if all are well")
                 .doesNotContain("logs-x1", "proxy-");
-        assertThat(Stream.of(all)).noneMatch(drain::closed);
+        assertThat(Stream.of(all)).noneMatch(drain::isCordoned);
         assertThat(drain.worked).isEmpty();
-        drain.assertNothingOfOursIsLeft();
+        drain.assertCleanedUp();
 
         drain.server.delete("somebody", Kind.POD, Rig.NS, "lonely", DeleteOptions.BACKGROUND);
         drain.server.delete("somebody", Kind.PDB, Rig.NS, "never", DeleteOptions.BACKGROUND);
@@ -158,15 +158,15 @@ class DrainObstaclesTest {
         assertThat(done.reason()).isEmpty();
         assertThat(done.outcome()).isEqualTo(Outcome.DONE);
         assertThat(done.rounds().stream().flatMap(List::stream)).containsExactlyInAnyOrder(all);
-        assertThat(isThere(daemon) && isThere(mirror)).isTrue();
+        assertThat(exists(daemon) && exists(mirror)).isTrue();
         assertThat(drain.log)
                 .anyMatch(line -> line.contains("2 pods of DaemonSets or of the kubelet itself on gd9-node-2"))
                 .anyMatch(line -> line.contains("shop/solo has one pod only"));
-        drain.assertNothingOfOursIsLeft();
+        drain.assertCleanedUp();
     }
 
     @Test
-    @Scenario(LINE)
+    @Scenario(SCENARIO)
     void aPodThatIgnoresSigtermIsNamedWhenTheTimeIsOverAndTheNextRunGoesOn() {
         rig.images.get("gd9").set("cart:v1", ImageBehaviour.NORMAL.ignoresTermination());
         rig.settled();
@@ -182,11 +182,11 @@ class DrainObstaclesTest {
                 .contains("has not ended within 10s")
                 .contains("has been told to end and does not (it ignores SIGTERM")
                 .contains("stay cordoned");
-        assertThat(drain.closed(node)).isTrue();
+        assertThat(drain.isCordoned(node)).isTrue();
         assertThat(drain.worked).isEmpty();
         drain.drainTimeout = Duration.ofMinutes(5);
         assertThat(drain.run(drain.maintenance(1, node)).outcome()).isEqualTo(Outcome.DONE);
         assertThat(drain.worked).containsExactly(List.of(node));
-        drain.assertNothingOfOursIsLeft();
+        drain.assertCleanedUp();
     }
 }

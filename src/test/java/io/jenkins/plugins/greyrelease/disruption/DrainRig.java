@@ -35,7 +35,7 @@ final class DrainRig implements MaintenanceHooks {
     Consumer<String> command = node -> {};
 
     Duration drainTimeout = Duration.ofMinutes(15);
-    EvictionTerms pods = EvictionTerms.USUAL;
+    EvictionTerms pods = EvictionTerms.DEFAULT;
     boolean dryRun;
     Duration readyTimeout = Duration.ofMinutes(20);
     Optional<Boolean> reboots = Optional.empty();
@@ -63,20 +63,21 @@ final class DrainRig implements MaintenanceHooks {
         return maintenance(new ControllerProcess(), maxParallel, nodes);
     }
 
-    Maintenance maintenance(ControllerProcess life, int maxParallel, String... nodes) {
+    Maintenance maintenance(ControllerProcess process, int maxParallel, String... nodes) {
         MaintenanceSpec spec = new MaintenanceSpec(
                 "gd9", List.of(nodes), maxParallel, drainTimeout, pods, readyTimeout, reboots, dryRun);
-        return new Maintenance(spec, life.cluster(rig.ports.get("gd9")), life.scheduler(rig.time), rig.ids(), this);
+        return new Maintenance(
+                spec, process.cluster(rig.ports.get("gd9")), process.scheduler(rig.time), rig.ids(), this);
     }
 
     /**
      * Behaves like {@code ssh NODE sudo reboot}: it returns immediately, and 3 s later the node goes down for the given
      * time.
      */
-    void reboot(String node, Duration away) {
+    void reboot(String node, Duration downtime) {
         rig.time.after(Duration.ofSeconds(3), () -> {
             kubelet().nodeDown(node);
-            rig.time.after(away, () -> kubelet().nodeBack(node));
+            rig.time.after(downtime, () -> kubelet().nodeBack(node));
         });
     }
 
@@ -101,24 +102,24 @@ final class DrainRig implements MaintenanceHooks {
     }
 
     /** Cordons or uncordons a node as another client. */
-    void cordon(String node, boolean closed) {
+    void cordon(String node, boolean cordoned) {
         server.update(
                 "somebody",
                 Kind.NODE,
                 new NodeBuilder(server.get(Kind.NODE, null, node))
                         .editSpec()
-                        .withUnschedulable(closed ? Boolean.TRUE : null)
+                        .withUnschedulable(cordoned ? Boolean.TRUE : null)
                         .endSpec()
                         .build());
     }
 
-    boolean closed(String node) {
+    boolean isCordoned(String node) {
         return NodeLabels.cordoned(server.get(Kind.NODE, null, node));
     }
 
-    void assertNothingOfOursIsLeft() {
+    void assertCleanedUp() {
         assertThat(server.list(Kind.NODE, null, null))
-                .noneMatch(each -> NodeLabels.on(each).isPresent());
+                .noneMatch(each -> NodeLabels.read(each).isPresent());
         assertThat(server.list(Kind.LEASE, null, null)).isEmpty();
         assertThat(rig.stable("gd9", "cart").getMetadata().getLabels().keySet())
                 .noneMatch(label -> label.startsWith("grey-release/"));

@@ -32,7 +32,7 @@ class EvictionTermsTest {
     }
 
     @Test
-    void aDryRunSaysWhatWouldBeDoneAndTouchesNothing() {
+    void dryRunLogsThePlanAndWritesNothing() {
         rig.settled();
         List<String> before = pods("cart");
         int[] writes = {0};
@@ -50,7 +50,7 @@ class EvictionTermsTest {
     }
 
     @Test
-    void podsThatDoNotEndHaveTheGracePeriodThatIsGiven() {
+    void gracePeriodOverrideAppliesToPodsThatIgnoreSigterm() {
         rig.images.get("gd9").set("cart:v1", ImageBehaviour.NORMAL.ignoresTermination());
         rig.settled();
         drain.drainTimeout = Duration.ofSeconds(25);
@@ -62,7 +62,7 @@ class EvictionTermsTest {
     }
 
     @Test
-    void podsThatTheSelectorLeavesOutStay() {
+    void podsExcludedByTheSelectorStay() {
         rig.settled();
         List<String> search = pods("search");
         List<String> cart = pods("cart");
@@ -75,7 +75,7 @@ class EvictionTermsTest {
     }
 
     @Test
-    void podsOfNobodyGoWithForceOnlyAndAreNamed() {
+    void unmanagedPodsAreEvictedOnlyWithForceAndAreLogged() {
         rig.settled();
         Pod lonely = drain.server.create(
                 "somebody",
@@ -94,8 +94,8 @@ class EvictionTermsTest {
                         .endSpec()
                         .build());
         rig.time.advance(Duration.ofSeconds(30));
-        MaintenanceResult refused = drain.run(drain.maintenance(1, "gd9-node-1"));
-        assertThat(refused.reason()).contains("shop/lonely on gd9-node-1 belongs to no controller", "force: true");
+        MaintenanceResult rejected = drain.run(drain.maintenance(1, "gd9-node-1"));
+        assertThat(rejected.reason()).contains("shop/lonely on gd9-node-1 belongs to no controller", "force: true");
         drain.pods = new EvictionTerms(false, true, Optional.empty(), Selector.EVERYTHING, Optional.empty());
         MaintenanceResult done = drain.run(drain.maintenance(1, "gd9-node-1"));
         assertThat(done.outcome()).as(done::reason).isEqualTo(Outcome.DONE);

@@ -14,12 +14,12 @@ class HeldPodsTest {
     private final Rig rig = new Rig(11, "gd9").app("cart", 6);
     private final DrainRig drain = new DrainRig(rig);
 
-    private List<String> said(String words) {
-        return drain.log.stream().filter(line -> line.contains(words)).toList();
+    private List<String> logged(String text) {
+        return drain.log.stream().filter(line -> line.contains(text)).toList();
     }
 
     @Test
-    void aBudgetThatHoldsAPodIsNamedWithinSecondsAndNotAgainAllTheTime() {
+    void blockingBudgetIsLoggedPromptlyAndThenEveryFiveMinutes() {
         drain.server.create(
                 "somebody",
                 Kind.PDB,
@@ -39,21 +39,21 @@ class HeldPodsTest {
         rig.breakImage("gd9", "cart:v1");
         rig.time.advance(Duration.ofMinutes(1));
         drain.maintenance(1, "gd9-node-2").start();
-        rig.until(() -> !said("cordons gd9-node-2").isEmpty());
-        assertThat(said("disruption budget most lets no pod of shop/cart go right now: 0 of 6 are healthy"))
+        rig.until(() -> !logged("cordons gd9-node-2").isEmpty());
+        assertThat(logged("disruption budget most lets no pod of shop/cart go right now: 0 of 6 are healthy"))
                 .hasSize(1);
         rig.time.advance(Duration.ofSeconds(20));
-        assertThat(said("disruption budget most holds pod")).singleElement().satisfies(line -> assertThat(line)
+        assertThat(logged("disruption budget most holds pod")).singleElement().satisfies(line -> assertThat(line)
                 .startsWith("waits since ")
                 .contains("shop/cart-", " on gd9-node-2"));
         rig.time.advance(Duration.ofMinutes(4));
-        assertThat(said("disruption budget most holds pod")).hasSize(1);
+        assertThat(logged("disruption budget most holds pod")).hasSize(1);
         rig.time.advance(Duration.ofMinutes(2));
-        assertThat(said("disruption budget most holds pod")).hasSize(2);
+        assertThat(logged("disruption budget most holds pod")).hasSize(2);
     }
 
     @Test
-    void whatIsTheSameOfManyIsSaidOfTheFirstOnes() {
+    void repeatedProblemsListOnlyTheFirstObjects() {
         List<String> names =
                 IntStream.rangeClosed(1, 200).mapToObj(i -> "node-" + i).toList();
         assertThat(GroupedLines.of(names)).isEqualTo("node-1, node-2, node-3, node-4, node-5 and 195 more");

@@ -36,9 +36,9 @@ class IsolatedPodsTest {
     @Test
     void aDrainNamesWhoIsolatedAPodAndUntilWhen() {
         String message = isolate();
-        MaintenanceResult refused = drain.run(drain.maintenance(1, node));
-        assertThat(refused.outcome()).isEqualTo(Outcome.REFUSED);
-        assertThat(refused.reason()).contains(message, "force: true").doesNotContain("belongs to no controller");
+        MaintenanceResult rejected = drain.run(drain.maintenance(1, node));
+        assertThat(rejected.outcome()).isEqualTo(Outcome.REFUSED);
+        assertThat(rejected.reason()).contains(message, "force: true").doesNotContain("belongs to no controller");
 
         drain.pods = new EvictionTerms(false, true, Optional.empty(), Selector.EVERYTHING, Optional.empty());
         assertThat(drain.run(drain.maintenance(1, node)).outcome()).isEqualTo(Outcome.DONE);

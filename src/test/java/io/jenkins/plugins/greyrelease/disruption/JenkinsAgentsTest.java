@@ -47,12 +47,12 @@ class JenkinsAgentsTest {
                         .build());
     }
 
-    private void through(Pod agent) {
+    private void finishBuild(Pod agent) {
         drain.server.delete("jenkins", Kind.POD, Rig.NS, agent.getMetadata().getName(), DeleteOptions.BACKGROUND);
     }
 
     @Test
-    void theDrainWaitsForTheirBuildsAndSaysSo() {
+    void drainWaitsForAgentBuildsAndLogsIt() {
         rig.settled();
         Pod first = agent("maven-1", "gd9-node-1");
         Pod second = agent("maven-2", "gd9-node-1");
@@ -69,18 +69,18 @@ class JenkinsAgentsTest {
                 .singleElement()
                 .asString()
                 .contains("shop/maven-1 on gd9-node-1", "shop/maven-2 on gd9-node-1", "builds run there");
-        through(first);
+        finishBuild(first);
         rig.time.advance(Duration.ofMinutes(1));
         assertThat(result).isNotDone();
         assertThat(drain.worked).isEmpty();
-        through(second);
+        finishBuild(second);
         rig.until(result::isDone);
         assertThat(result.join().outcome()).as(result.join()::reason).isEqualTo(Outcome.DONE);
         assertThat(result.join().evicted()).isLessThanOrEqualTo(2);
     }
 
     @Test
-    void oneWhoseBuildDoesNotEndIsNamedWhenTheTimeIsOver() {
+    void busyAgentIsReportedOnTimeout() {
         rig.settled();
         agent("maven-1", "gd9-node-1");
         rig.time.advance(Duration.ofSeconds(30));
@@ -91,18 +91,18 @@ class JenkinsAgentsTest {
     }
 
     @Test
-    void theAgentOfTheStepItselfIsNotWaitedFor() {
+    void drainingTheStepsOwnAgentIsRejected() {
         rig.settled();
         agent("maven-1", "gd9-node-1");
         agent("maven-2", "gd9-node-2");
         rig.time.advance(Duration.ofSeconds(30));
-        drain.pods = EvictionTerms.USUAL.on(Optional.of("maven-2"));
-        MaintenanceResult refused = drain.run(drain.maintenance(1, "gd9-node-1", "gd9-node-2"));
-        assertThat(refused.outcome()).isEqualTo(Outcome.REFUSED);
-        assertThat(refused.reason())
+        drain.pods = EvictionTerms.DEFAULT.on(Optional.of("maven-2"));
+        MaintenanceResult rejected = drain.run(drain.maintenance(1, "gd9-node-1", "gd9-node-2"));
+        assertThat(rejected.outcome()).isEqualTo(Outcome.REFUSED);
+        assertThat(rejected.reason())
                 .startsWith("pod shop/maven-2 on gd9-node-2 is the agent that this build holds")
                 .contains("write node { } inside the block")
                 .doesNotContain("maven-1");
-        assertThat(drain.closed("gd9-node-1")).isFalse();
+        assertThat(drain.isCordoned("gd9-node-1")).isFalse();
     }
 }

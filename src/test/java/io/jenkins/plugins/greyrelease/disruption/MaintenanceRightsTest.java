@@ -17,7 +17,7 @@ class MaintenanceRightsTest {
     private final DrainRig drain = new DrainRig(rig);
 
     @Test
-    void theRightsOfTheExampleAreEnoughAndAllOfThemAreNeeded() {
+    void exampleRbacRulesAreSufficientAndMinimal() {
         Granted granted = new Granted("node-maintenance.yaml").in(rig.servers.get("gd9"), Rbac.ANY);
         // Run the block for long enough that the Lease is renewed.
         drain.verdict = new CompletableFuture<>();
@@ -27,6 +27,6 @@ class MaintenanceRightsTest {
 
         assertThat(result.outcome()).as(result::reason).isEqualTo(Outcome.DONE);
         assertThat(result.evicted()).isPositive();
-        granted.assertAllOfItIsNeeded();
+        granted.assertAllPermissionsUsed();
     }
 }

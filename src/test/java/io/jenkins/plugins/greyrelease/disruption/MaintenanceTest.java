@@ -30,8 +30,8 @@ class MaintenanceTest {
         assertThat(drain.worked.stream().flatMap(List::stream))
                 .containsExactlyInAnyOrder("gd9-node-1", "gd9-node-2", "gd9-node-4");
         assertThat(result.evicted()).isPositive();
-        drain.assertNothingOfOursIsLeft();
-        assertThat(drain.closed("gd9-node-1")).isFalse();
+        drain.assertCleanedUp();
+        assertThat(drain.isCordoned("gd9-node-1")).isFalse();
         assertThat(rig.stable("gd9", "cart").getStatus().getAvailableReplicas()).isEqualTo(6);
     }
 
@@ -45,8 +45,8 @@ class MaintenanceTest {
         assertThat(result.skipped()).containsExactly("gd9-node-1");
         assertThat(drain.worked).containsExactly(List.of("gd9-node-2"));
         assertThat(drain.podsOn("gd9-node-1")).isEqualTo(pods);
-        assertThat(drain.closed("gd9-node-1")).isTrue();
-        drain.assertNothingOfOursIsLeft();
+        assertThat(drain.isCordoned("gd9-node-1")).isTrue();
+        drain.assertCleanedUp();
     }
 
     @Test
@@ -63,22 +63,22 @@ class MaintenanceTest {
         assertThat(result.join().outcome()).isEqualTo(Outcome.ABORTED);
         assertThat(result.join().reason()).contains("ann");
         assertThat(drain.verdict).isCancelled();
-        assertThat(drain.closed(drain.worked.get(1).get(0))).isFalse();
-        assertThat(drain.closed("gd9-node-3")).isTrue();
+        assertThat(drain.isCordoned(drain.worked.get(1).get(0))).isFalse();
+        assertThat(drain.isCordoned("gd9-node-3")).isTrue();
         assertThat(drain.worked).hasSize(2);
-        drain.assertNothingOfOursIsLeft();
+        drain.assertCleanedUp();
     }
 
     @Test
     @Scenario("controller restarted in round 2")
     void aProcessThatDiesInRoundTwoIsFollowedByOneThatGoesOn() {
-        ControllerProcess life = new ControllerProcess();
+        ControllerProcess process = new ControllerProcess();
         drain.verdict = CompletableFuture.completedFuture(new Verdict.Passed());
-        drain.maintenance(life, 1, "gd9-node-1", "gd9-node-2", "gd9-node-4").start();
+        drain.maintenance(process, 1, "gd9-node-1", "gd9-node-2", "gd9-node-4").start();
         rig.until(() -> drain.worked.size() == 1);
         drain.verdict = new CompletableFuture<>();
         rig.until(() -> drain.worked.size() == 2);
-        life.die();
+        process.die();
         List<String> second = drain.worked.get(1);
         drain.worked.clear();
         drain.verdict = CompletableFuture.completedFuture(new Verdict.Passed());
@@ -86,7 +86,7 @@ class MaintenanceTest {
         assertThat(result.outcome()).isEqualTo(Outcome.DONE);
         assertThat(drain.worked).hasSize(2).startsWith(second);
         assertThat(drain.numbers).containsExactly("1/3", "2/3", "2/3", "3/3");
-        drain.assertNothingOfOursIsLeft();
+        drain.assertCleanedUp();
     }
 
     @Test
@@ -98,11 +98,11 @@ class MaintenanceTest {
         assertThat(result.outcome()).isEqualTo(Outcome.FAILED);
         assertThat(result.evicted()).isEqualTo(pods);
         assertThat(result.reason()).contains("kernel panic", "stay cordoned");
-        assertThat(drain.closed("gd9-node-2")).isTrue();
+        assertThat(drain.isCordoned("gd9-node-2")).isTrue();
         drain.verdict = CompletableFuture.completedFuture(new Verdict.Passed());
         assertThat(drain.run(drain.maintenance(1, "gd9-node-2")).outcome()).isEqualTo(Outcome.DONE);
         assertThat(drain.worked).hasSize(2);
-        drain.assertNothingOfOursIsLeft();
+        drain.assertCleanedUp();
     }
 
     /**
@@ -110,7 +110,7 @@ class MaintenanceTest {
      * repeats the work.
      */
     @Test
-    void askedForTwiceTheSecondWaitsForTheFirstAndFindsItsNodesDone() {
+    void concurrentDuplicateRunWaitsAndSkipsFinishedNodes() {
         drain.verdict = new CompletableFuture<>();
         CompletableFuture<MaintenanceResult> first =
                 drain.maintenance(1, "gd9-node-2", "gd9-node-4").start();
@@ -128,14 +128,14 @@ class MaintenanceTest {
         assertThat(second.join().rounds()).isEmpty();
         assertThat(drain.worked).hasSize(2);
         assertThat(drain.log).anyMatch(line -> line.startsWith("[gd9-node-2, gd9-node-4] are through"));
-        drain.assertNothingOfOursIsLeft();
+        drain.assertCleanedUp();
 
         drain.run(drain.maintenance(1, "gd9-node-2", "gd9-node-4"));
         assertThat(drain.worked).hasSize(4);
     }
 
     @Test
-    void whatAStoppedRunLeavesIsDoneByTheOneThatWaited() {
+    void waitingRunFinishesTheNodesOfAStoppedRun() {
         Maintenance first = drain.maintenance(1, "gd9-node-2", "gd9-node-4");
         CompletableFuture<MaintenanceResult> stopped = first.start();
         rig.until(() -> drain.worked.size() == 1);
@@ -148,17 +148,17 @@ class MaintenanceTest {
         rig.until(() -> stopped.isDone() && second.isDone());
         assertThat(second.join().rounds()).containsExactly(drain.worked.get(1));
         assertThat(drain.worked).hasSize(3);
-        drain.assertNothingOfOursIsLeft();
+        drain.assertCleanedUp();
     }
 
     @Test
-    void aNodeThatTheBlockMakesAnewIsNotDrainedASecondTime() {
+    void nodeRecreatedByTheBlockIsNotDrainedAgain() {
         drain.verdict = new CompletableFuture<>();
         CompletableFuture<MaintenanceResult> result =
                 drain.maintenance(1, "gd9-node-2", "gd9-node-4").start();
         rig.until(() -> drain.worked.size() == 1);
         String node = drain.worked.get(0).get(0);
-        Node fresh = new NodeBuilder(drain.server.get(Kind.NODE, null, node))
+        Node recreated = new NodeBuilder(drain.server.get(Kind.NODE, null, node))
                 .editMetadata()
                 .withUid(null)
                 .withResourceVersion(null)
@@ -170,19 +170,19 @@ class MaintenanceTest {
                 .endSpec()
                 .build();
         drain.server.delete("somebody", Kind.NODE, null, node, DeleteOptions.BACKGROUND);
-        drain.server.create("kubelet", Kind.NODE, fresh);
+        drain.server.create("kubelet", Kind.NODE, recreated);
         drain.verdict.complete(new Verdict.Passed());
         rig.until(result::isDone);
         assertThat(result.join().outcome()).isEqualTo(Outcome.DONE);
         assertThat(drain.worked).hasSize(2).doesNotHaveDuplicates();
-        drain.assertNothingOfOursIsLeft();
+        drain.assertCleanedUp();
     }
 
     @Test
-    void nodesThatSomebodyCordonsFirstAreSkippedWithoutARoundOfNone() {
+    void concurrentlyCordonedNodeIsSkippedWithoutAnEmptyRound() {
         rig.ports
                 .get("gd9")
-                .begin(Fault.always(
+                .start(Fault.always(
                         call -> call.kind().equals(Kind.NODE) && !call.write(), Fault.slow(Duration.ofSeconds(2))));
         CompletableFuture<MaintenanceResult> result =
                 drain.maintenance(1, "gd9-node-2", "gd9-node-4").start();
@@ -197,7 +197,7 @@ class MaintenanceTest {
         assertThat(result.join().outcome()).isEqualTo(Outcome.DONE);
         assertThat(result.join().skipped()).containsExactly(first);
         assertThat(drain.worked).hasSize(1).doesNotContain(List.of(first));
-        assertThat(drain.closed(first)).isTrue();
-        drain.assertNothingOfOursIsLeft();
+        assertThat(drain.isCordoned(first)).isTrue();
+        drain.assertCleanedUp();
     }
 }

@@ -27,8 +27,8 @@ class NextRoundTest {
         List<Node> nodes = IntStream.rangeClosed(1, 9)
                 .mapToObj(number -> node(number, number != down))
                 .toList();
-        DrainSnapshot objects = new DrainSnapshot(nodes, List.of(), List.of(), List.of(), List.of(), List.of());
-        return NextRound.of(objects, planned, List.of("node-1", "node-2", "node-3"), maxParallel)
+        DrainSnapshot snapshot = new DrainSnapshot(nodes, List.of(), List.of(), List.of(), List.of(), List.of());
+        return NextRound.of(snapshot, planned, List.of("node-1", "node-2", "node-3"), maxParallel)
                 .nodes();
     }
 
@@ -41,7 +41,7 @@ class NextRoundTest {
     }
 
     @Test
-    void oneThatIsNotReadyItselfAddsNothing() {
+    void selectedUnreadyNodeIsNotCountedTwice() {
         assertThat(next(2, List.of("node-1", "node-2"), 2)).containsExactly("node-1", "node-2");
         assertThat(next(2, List.of("node-1"), 1)).containsExactly("node-2");
     }

@@ -66,33 +66,33 @@ class PodOwnersTest {
                 .build();
     }
 
-    private static final Pod CARTS = pod("ReplicaSet", "cart-r1-abc");
+    private static final Pod CART_POD = pod("ReplicaSet", "cart-r1-abc");
 
     @Test
-    void podsOfTheCanaryAreTheAppsOwn() {
+    void canaryPodsBelongToTheApp() {
         PodOwners owners = new PodOwners(Map.of("shop/cart", STABLE, "shop/cart-r1", CANARY), List.of(set("cart-r1")));
-        assertThat(owners.app(CARTS)).isEqualTo("shop/cart");
-        assertThat(owners.apart(CARTS)).isFalse();
+        assertThat(owners.app(CART_POD)).isEqualTo("shop/cart");
+        assertThat(owners.hasNoDeployment(CART_POD)).isFalse();
         assertThat(owners.setsOf("shop/cart")).hasSize(1);
     }
 
     @Test
-    void aReplicaSetThatNobodyOwnsIsOfTheDeploymentThatWillAdoptIt() {
+    void orphanedReplicaSetBelongsToTheAdoptingDeployment() {
         PodOwners owners = new PodOwners(Map.of("shop/cart", STABLE), List.of(set("")));
-        assertThat(owners.app(CARTS)).isEqualTo("shop/cart");
-        assertThat(owners.apart(CARTS)).isFalse();
+        assertThat(owners.app(CART_POD)).isEqualTo("shop/cart");
+        assertThat(owners.hasNoDeployment(CART_POD)).isFalse();
         PodOwners alone = new PodOwners(Map.of(), List.of(set("")));
-        assertThat(alone.app(CARTS)).isEqualTo("shop/ReplicaSet/cart-r1-abc");
-        assertThat(alone.apart(CARTS)).isTrue();
+        assertThat(alone.app(CART_POD)).isEqualTo("shop/ReplicaSet/cart-r1-abc");
+        assertThat(alone.hasNoDeployment(CART_POD)).isTrue();
     }
 
     @Test
-    void whatNoWatchHasShownYetProvesNothing() {
+    void podWithUncachedOwnerMayBelongToADeployment() {
         PodOwners nothing = new PodOwners(Map.of(), List.of());
-        assertThat(nothing.apart(CARTS)).isFalse();
+        assertThat(nothing.hasNoDeployment(CART_POD)).isFalse();
         PodOwners noDeployment = new PodOwners(Map.of(), List.of(set("cart-r1")));
-        assertThat(noDeployment.apart(CARTS)).isFalse();
-        assertThat(nothing.apart(pod("StatefulSet", "db"))).isTrue();
+        assertThat(noDeployment.hasNoDeployment(CART_POD)).isFalse();
+        assertThat(nothing.hasNoDeployment(pod("StatefulSet", "db"))).isTrue();
         assertThat(nothing.app(pod("StatefulSet", "db"))).isEqualTo("shop/StatefulSet/db");
     }
 }

@@ -115,7 +115,7 @@ class RackReviewTest {
     }
 
     @Test
-    void saysForEachAppWhatIsMissing() {
+    void reportsTheCauseForEachCrowdedApp() {
         racks();
         app("even", each -> each, "n1", "n2", "n3");
         app("half", each -> each, "n1", "n1", "n2", "n3");
@@ -126,14 +126,14 @@ class RackReviewTest {
 
         assertThat(review().apps()).isEqualTo(6);
         assertThat(review().crowded())
-                .extracting(CrowdedApp::app, CrowdedApp::rack, CrowdedApp::there, CrowdedApp::missing)
+                .extracting(CrowdedApp::app, CrowdedApp::rack, CrowdedApp::podsOnRack, CrowdedApp::missing)
                 .containsExactly(
                         tuple("shop/StatefulSet/db", "r1", 3, Missing.CONSTRAINT),
                         tuple("shop/bound", "r3", 2, Missing.RACKS),
                         tuple("shop/early", "r2", 3, Missing.PLACEMENT),
                         tuple("shop/free", "r1", 3, Missing.CONSTRAINT));
         assertThat(review().crowded())
-                .extracting(each -> each.words(RACK))
+                .extracting(each -> each.describe(RACK))
                 .satisfiesExactly(
                         db -> assertThat(db).contains("cannot be released in batches"),
                         bound -> assertThat(bound)
@@ -144,7 +144,7 @@ class RackReviewTest {
     }
 
     @Test
-    void podsThatNothingSpreadsDoNotCount() {
+    void daemonSetJobAndSinglePodsAreNotCrowded() {
         racks();
         pods("DaemonSet", "agent", "n1", "n1");
         pods("Job", "import", "n1", "n1");
@@ -176,16 +176,16 @@ class RackReviewTest {
                 "n1");
         assertThat(review().crowded()).singleElement().satisfies(cart -> {
             assertThat(cart.pods()).isEqualTo(4);
-            assertThat(cart.words(RACK)).contains("release x1234 is under way");
+            assertThat(cart.describe(RACK)).contains("release x1234 is under way");
         });
         assertThat(review().single()).isEmpty();
     }
 
     @Test
-    void aPausedAppIsNamedWithThat() {
+    void pausedAppIsReportedAsPaused() {
         racks();
         app("cart", each -> each.editSpec().withPaused(true).endSpec(), "n1", "n1");
-        assertThat(review().crowded().get(0).words(RACK)).contains("it is paused by its owner");
+        assertThat(review().crowded().get(0).describe(RACK)).contains("it is paused by its owner");
     }
 
     @Test
@@ -197,15 +197,15 @@ class RackReviewTest {
         RackReview review = review();
         assertThat(review.unlabelled()).containsExactly("n4");
         assertThat(review.others()).containsExactly("old-rack");
-        assertThat(review.crowded()).singleElement().satisfies(cart -> assertThat(cart.words(RACK))
+        assertThat(review.crowded()).singleElement().satisfies(cart -> assertThat(cart.describe(RACK))
                 .startsWith("shop/cart: 3 of 4 pods on r1, and 1 on nodes without the label;"));
     }
 
     @Test
-    void threePodsOnTwoRacksCannotStandBetter() {
+    void threePodsOnTwoRacksAreReportedAsTooFewRacks() {
         node("n1", "r1");
         node("n2", "r2");
         app("cart", each -> each, "n1", "n1", "n2");
-        assertThat(review().crowded().get(0).words(RACK)).contains("too few racks to spread 3 pods better");
+        assertThat(review().crowded().get(0).describe(RACK)).contains("too few racks to spread 3 pods better");
     }
 }

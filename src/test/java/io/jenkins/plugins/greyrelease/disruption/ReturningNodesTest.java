@@ -29,15 +29,15 @@ class ReturningNodesTest {
     /** The nodes that were uncordoned while they were down. */
     private final List<String> tooEarly = new ArrayList<>();
 
-    private final List<Duration> openedAt = new ArrayList<>();
-    private int mostDown;
+    private final List<Duration> uncordonedAt = new ArrayList<>();
+    private int peakDown;
 
     ReturningNodesTest() {
         drain.server.observe(change -> {
             if (change.before() instanceof Node before && change.after() instanceof Node after) {
-                mostDown = Math.max(mostDown, down());
+                peakDown = Math.max(peakDown, down());
                 if (NodeLabels.cordoned(before) && !NodeLabels.cordoned(after)) {
-                    openedAt.add(rig.time.elapsed());
+                    uncordonedAt.add(rig.time.elapsed());
                     if (drain.kubelet().isDown(after.getMetadata().getName())) {
                         tooEarly.add(after.getMetadata().getName());
                     }
@@ -53,20 +53,20 @@ class ReturningNodesTest {
     }
 
     @Test
-    void theNextRoundBeginsWhenTheNodesOfTheLastOneHaveComeBack() {
+    void nextRoundStartsAfterThePreviousNodesHaveReturned() {
         drain.command = node -> drain.reboot(node, Duration.ofMinutes(4));
         MaintenanceResult result = drain.run(drain.maintenance(1, THREE));
         assertThat(result.outcome()).as(result::reason).isEqualTo(Outcome.DONE);
         assertThat(drain.worked).hasSize(3);
         assertThat(tooEarly).isEmpty();
-        assertThat(mostDown).isEqualTo(1);
-        assertThat(openedAt).hasSize(3);
-        drain.assertNothingOfOursIsLeft();
+        assertThat(peakDown).isEqualTo(1);
+        assertThat(uncordonedAt).hasSize(3);
+        drain.assertCleanedUp();
     }
 
     /** The node returns before the cluster marks it NotReady, so only the boot id shows the reboot. */
     @Test
-    void aRebootThatNobodyNoticesIsToldByTheBootId() {
+    void fastRebootIsDetectedByTheBootId() {
         List<Duration> worked = new ArrayList<>();
         drain.command = node -> {
             worked.add(rig.time.elapsed());
@@ -74,17 +74,17 @@ class ReturningNodesTest {
         };
         assertThat(drain.run(drain.maintenance(1, "gd9-node-1")).outcome()).isEqualTo(Outcome.DONE);
         assertThat(tooEarly).isEmpty();
-        assertThat(openedAt.get(0).minus(worked.get(0)))
-                .isBetween(Duration.ofSeconds(33), ReturningNodes.UNNOTICED.minusSeconds(30));
+        assertThat(uncordonedAt.get(0).minus(worked.get(0)))
+                .isBetween(Duration.ofSeconds(33), ReturningNodes.DETECTION_DELAY.minusSeconds(30));
     }
 
     @Test
-    void aNodeThatIsNotRebootedIsWatchedUnlessSomebodySaysSo() {
+    void rebootsSettingDeterminesTheWaitForANodeThatStaysUp() {
         assertThat(drain.run(drain.maintenance(1, "gd9-node-1")).outcome()).isEqualTo(Outcome.DONE);
         Duration watched = rig.time.elapsed();
         drain.reboots = Optional.of(false);
         assertThat(drain.run(drain.maintenance(1, "gd9-node-1")).outcome()).isEqualTo(Outcome.DONE);
-        assertThat(rig.time.elapsed().minus(watched)).isLessThan(ReturningNodes.UNNOTICED);
+        assertThat(rig.time.elapsed().minus(watched)).isLessThan(ReturningNodes.DETECTION_DELAY);
         drain.reboots = Optional.of(true);
         MaintenanceResult never = drain.run(drain.maintenance(1, "gd9-node-1"));
         assertThat(never.outcome()).isEqualTo(Outcome.OPEN);
@@ -92,53 +92,53 @@ class ReturningNodesTest {
     }
 
     @Test
-    void aNodeThatDoesNotComeBackStopsItAndIsNamedAndTheNextRunGoesOn() {
+    void nodeThatDoesNotReturnStopsTheMaintenanceUntilARerun() {
         drain.command = node -> drain.reboot(node, Duration.ofHours(1));
         MaintenanceResult stopped = drain.run(drain.maintenance(1, THREE));
         assertThat(stopped.outcome()).isEqualTo(Outcome.OPEN);
         String lost = drain.worked.get(0).get(0);
         assertThat(stopped.reason()).contains("within 20m", "node " + lost + " is not Ready (NodeStatusUnknown)");
         assertThat(drain.worked).hasSize(1);
-        assertThat(drain.closed(lost)).isTrue();
+        assertThat(drain.isCordoned(lost)).isTrue();
         rig.time.advance(Duration.ofHours(1));
         drain.command = node -> {};
         assertThat(drain.run(drain.maintenance(1, THREE)).outcome()).isEqualTo(Outcome.DONE);
         assertThat(drain.worked).hasSize(3).doesNotHaveDuplicates();
-        drain.assertNothingOfOursIsLeft();
+        drain.assertCleanedUp();
     }
 
     @Test
-    void aProcessThatDiesMeanwhileIsFollowedByOneThatWaitsOn() {
-        ControllerProcess life = new ControllerProcess();
+    void nextProcessResumesWaitingAfterACrash() {
+        ControllerProcess process = new ControllerProcess();
         drain.command = node -> drain.reboot(node, Duration.ofMinutes(4));
-        drain.maintenance(life, 1, THREE).start();
+        drain.maintenance(process, 1, THREE).start();
         rig.until(() -> drain.log.stream().anyMatch(line -> line.contains("the block is through")));
-        life.die();
+        process.die();
         MaintenanceResult result = drain.run(drain.maintenance(1, THREE));
         assertThat(result.outcome()).as(result::reason).isEqualTo(Outcome.DONE);
         assertThat(drain.worked).hasSize(3).doesNotHaveDuplicates();
         assertThat(tooEarly).isEmpty();
-        assertThat(mostDown).isEqualTo(1);
+        assertThat(peakDown).isEqualTo(1);
     }
 
     @Test
-    void aNodeThatWasDeletedIsThrough() {
+    void deletedNodeCountsAsFinished() {
         drain.command = node -> drain.server.delete("somebody", Kind.NODE, null, node, DeleteOptions.BACKGROUND);
         assertThat(drain.run(drain.maintenance(1, "gd9-node-1", "gd9-node-2")).outcome())
                 .isEqualTo(Outcome.DONE);
         assertThat(drain.worked).hasSize(2);
-        drain.assertNothingOfOursIsLeft();
+        drain.assertCleanedUp();
     }
 
     @Test
-    void aNodeThatSomebodyElseTookDownCounts() {
+    void unrelatedUnreadyNodeCountsTowardsMaxParallel() {
         drain.kubelet().nodeDown("gd9-node-6");
         rig.time.advance(Duration.ofMinutes(1));
         CompletableFuture<MaintenanceResult> result =
                 drain.maintenance(1, "gd9-node-1").start();
         rig.until(() -> drain.log.stream().anyMatch(line -> line.contains("[gd9-node-6] not Ready")));
         rig.time.advance(Duration.ofMinutes(10));
-        assertThat(drain.closed("gd9-node-1")).isFalse();
+        assertThat(drain.isCordoned("gd9-node-1")).isFalse();
         drain.kubelet().nodeBack("gd9-node-6");
         rig.until(result::isDone);
         assertThat(result.join().outcome()).isEqualTo(Outcome.DONE);
@@ -152,7 +152,7 @@ class ReturningNodesTest {
     }
 
     @Test
-    void aNodeTakesNoPodsBeforeItsDaemonSetServesThere() {
+    void nodeStaysCordonedUntilItsDaemonSetPodIsReady() {
         rig.images.get("gd9").set("x/network:1", ImageBehaviour.NORMAL.startsIn(Duration.ofMinutes(3)));
         DaemonSet network = daemonSet("network");
         drain.server.create(
@@ -183,7 +183,7 @@ class ReturningNodesTest {
         };
         MaintenanceResult result = drain.run(drain.maintenance(1, "gd9-node-1"));
         assertThat(result.outcome()).as(result::reason).isEqualTo(Outcome.DONE);
-        assertThat(openedAt.get(0).minus(worked.get(0))).isGreaterThan(Duration.ofMinutes(4));
+        assertThat(uncordonedAt.get(0).minus(worked.get(0))).isGreaterThan(Duration.ofMinutes(4));
     }
 
     private DaemonSet daemonSet(String name) {
@@ -220,7 +220,7 @@ class ReturningNodesTest {
     }
 
     @Test
-    void aStopLeavesWhatIsDownCordonedAndNamesIt() {
+    void stopLeavesUnreadyNodesCordonedAndReportsThem() {
         drain.command = node -> drain.reboot(node, Duration.ofMinutes(10));
         Maintenance maintenance = drain.maintenance(1, "gd9-node-1", "gd9-node-2");
         CompletableFuture<MaintenanceResult> result = maintenance.start();
@@ -231,7 +231,7 @@ class ReturningNodesTest {
         String lost = drain.worked.get(0).get(0);
         assertThat(result.join().outcome()).isEqualTo(Outcome.ABORTED);
         assertThat(result.join().reason()).contains("[" + lost + "] are not Ready", "kubectl uncordon " + lost);
-        assertThat(drain.closed(lost)).isTrue();
+        assertThat(drain.isCordoned(lost)).isTrue();
         assertThat(tooEarly).isEmpty();
     }
 }

@@ -45,10 +45,10 @@ class EventDestinationsTest {
     void aPreviewWritesNothingAndConsumesNothing() {
         EventsRig.Receiver terminal = world.new Receiver("");
         world.new Sender(terminal);
-        world.pass(60);
+        world.advance(60);
         world.new Sender(cmdb);
         world.deleteAll("east");
-        world.pass(60);
+        world.advance(60);
         world.assertInSync(terminal);
         world.assertInSync(cmdb);
     }
@@ -56,33 +56,33 @@ class EventDestinationsTest {
     @Test
     void otherClustersAreServedWhileTheFirstIsDown() {
         EventsRig.Sender sender = world.new Sender(cmdb, "east");
-        world.pass(5);
-        assertThat(cmdb.believed(true)).isEqualTo(world.running("west"));
+        world.advance(5);
+        assertThat(cmdb.reportedRunning(true)).isEqualTo(world.running("west"));
         sender.ports.get("east").up();
-        world.pass(30);
+        world.advance(30);
         world.assertInSync(cmdb);
     }
 
     @Test
-    void aKillDuringTheFirstAnnouncementsLosesNoEnd() {
+    void killDuringInitialEventsLosesNoEndedEvent() {
         cmdb.limit = 1;
         EventsRig.Sender first = world.new Sender(cmdb);
-        world.pass(5);
-        first.life.die();
+        world.advance(5);
+        first.process.die();
         world.deleteAll("east");
         world.deleteAll("west");
         cmdb.limit = Integer.MAX_VALUE;
         world.new Sender(cmdb);
-        world.pass(90);
+        world.advance(90);
         world.assertInSync(cmdb);
     }
 
     @Test
-    void aPositionWithoutItsPodsLosesNoEnd() {
+    void positionWithoutItsPodListLosesNoEndedEvent() {
         restartAfter(position -> position.setBinaryData(Map.of()));
         assertThat(cmdb.missedEvents()).isFalse();
         world.deleteAll("east");
-        world.pass(60);
+        world.advance(60);
         world.assertInSync(cmdb);
     }
 
@@ -94,25 +94,25 @@ class EventDestinationsTest {
 
     private void restartAfter(Consumer<ConfigMap> edit) {
         EventsRig.Sender first = world.new Sender(cmdb);
-        world.pass(30);
+        world.advance(30);
         first.service.stop();
-        world.pass(5);
+        world.advance(5);
         ApiServer east = world.rig.servers.get("east");
         ConfigMap position =
                 new ConfigMapBuilder(east.get(Kind.CONFIG_MAP, EventsRig.NAMESPACE, "grey-events-cmdb")).build();
         edit.accept(position);
         east.update("kubectl", Kind.CONFIG_MAP, position);
         world.delete("east", world.pods("east").get(0));
-        world.pass(30);
+        world.advance(30);
         world.new Sender(cmdb);
-        world.pass(30);
+        world.advance(30);
         world.assertInSync(cmdb);
     }
 
     @Test
     void aPodThatIsPendingAgainAfterARebootHasNotEnded() {
         world.new Sender(cmdb);
-        world.pass(30);
+        world.advance(30);
         Pod pod = world.pods("east").get(0);
         for (String phase : List.of("Pending", "Running")) {
             ApiServer east = world.rig.servers.get("east");
@@ -121,14 +121,14 @@ class EventDestinationsTest {
             changed.getStatus().setPhase(phase);
             east.updateStatus("kubelet", Kind.POD, changed);
         }
-        world.pass(30);
+        world.advance(30);
         world.assertInSync(cmdb);
     }
 
     @Test
     void afterAnUpgradeTheOldReceiverLosesNothingAndANewOneLearnsAllPods() throws IOException {
         LeaseKeeper old = oldProcess();
-        world.pass(5);
+        world.advance(5);
         for (String cluster : List.of("east", "west")) {
             saveInSharedFormat(cluster);
             world.pods(cluster)
@@ -138,14 +138,14 @@ class EventDestinationsTest {
         EventsRig.Receiver firewall = world.new Receiver("firewall");
         world.new Sender(firewall);
         world.delete("west", world.pods("west").get(0));
-        world.pass(120);
+        world.advance(120);
         assertThat(firewall.events).isEmpty();
         assertThat(world.log).anyMatch(line -> line.startsWith("old runs an earlier version of grey events"));
 
         old.giveUp();
-        world.pass(60);
+        world.advance(60);
         world.new Sender(cmdb);
-        world.pass(30);
+        world.advance(30);
         world.assertInSync(firewall);
         world.assertInSync(cmdb);
         assertThat(cmdb.missedEvents()).isFalse();
@@ -155,14 +155,14 @@ class EventDestinationsTest {
     void anOldProcessOnStandbyTakesOverOnlyAfterTheLastNewOne() {
         EventsRig.Sender first = world.new Sender(cmdb);
         EventsRig.Sender second = world.new Sender(world.new Receiver("firewall"));
-        world.pass(5);
+        world.advance(5);
         LeaseKeeper old = oldProcess();
         first.service.stop();
-        world.pass(300);
-        assertThat(old.fresh()).isFalse();
+        world.advance(300);
+        assertThat(old.isRecentlyRenewed()).isFalse();
         second.service.stop();
-        world.pass(90);
-        assertThat(old.fresh()).isTrue();
+        world.advance(90);
+        assertThat(old.isRecentlyRenewed()).isTrue();
     }
 
     @Test
@@ -170,14 +170,14 @@ class EventDestinationsTest {
         saveInSharedFormat("west");
         world.new Sender(cmdb, "east");
         for (int i = 0; i < 4; i++) {
-            world.pass(60);
+            world.advance(60);
             world.delete("west", world.pods("west").get(0));
             saveInSharedFormat("west");
         }
         assertThat(cmdb.events).isEmpty();
         assertThat(world.log).anyMatch(line -> line.endsWith("Stop the old process"));
-        world.pass(2 * (int) ClusterSender.OLD_PROCESS_SILENCE.toSeconds() + 5);
-        assertThat(cmdb.believed(true)).isEqualTo(world.running("west"));
+        world.advance(2 * (int) ClusterSender.OLD_PROCESS_SILENCE.toSeconds() + 5);
+        assertThat(cmdb.reportedRunning(true)).isEqualTo(world.running("west"));
     }
 
     /** Holds the Lease like the earlier versions that share one Lease among all destinations. */

@@ -46,7 +46,7 @@ class EventsPropertiesTest {
 
         void run() {
             receivers.forEach(each -> senders.add(world.new Sender(each)));
-            world.pass(2);
+            world.advance(2);
             for (int i = 0; i < 30; i++) {
                 act();
                 world.rig.time.advance(Duration.ofMillis(random.nextInt(random.nextBoolean() ? 300 : 30_000)));
@@ -56,14 +56,14 @@ class EventsPropertiesTest {
                 each.limit = Integer.MAX_VALUE;
                 world.new Sender(each);
             }
-            world.pass(400);
+            world.advance(400);
             for (EventsRig.Receiver each : receivers) {
                 assertThat(compacted || !each.missedEvents())
                         .as("'missed' only after a compaction")
                         .isTrue();
                 if (each.missedEvents()) {
                     assertThat(world.violations).isEmpty();
-                    assertThat(each.believed(true)).containsAll(world.running());
+                    assertThat(each.reportedRunning(true)).containsAll(world.running());
                 } else {
                     world.assertInSync(each);
                     assertThat(each.pods(PodEvent.Kind.STARTED)).isEqualTo(world.everRan);
@@ -76,8 +76,8 @@ class EventsPropertiesTest {
             String cluster = pick(List.of("east", "west"));
             switch (random.nextInt(14)) {
                 case 0, 1 -> senders.add(world.new Sender(pick(receivers)));
-                case 2 -> sender.life.die();
-                case 3 -> sender.life.dieAt(Fault.WRITES, 1 + random.nextInt(6), pick(List.of(Moment.values())));
+                case 2 -> sender.process.die();
+                case 3 -> sender.process.dieAt(Fault.WRITES, 1 + random.nextInt(6), pick(List.of(Moment.values())));
                 case 4 -> sender.service.stop();
                 case 5 -> sender.ports.get(cluster).down();
                 case 6 -> sender.ports.values().forEach(FaultyCluster::heal);

@@ -62,15 +62,15 @@ final class EventsRig {
         }
 
         /** Returns the running pods according to the received events, optionally discarding repeated ids. */
-        Set<String> believed(boolean discardsRepeats) {
+        Set<String> reportedRunning(boolean discardsRepeats) {
             Set<String> ids = new HashSet<>();
             Set<String> pods = new TreeSet<>();
             for (PodEvent event : events) {
                 boolean counts = ids.add(event.id()) || !discardsRepeats;
                 if (counts && event.kind() == PodEvent.Kind.STARTED) {
-                    pods.add(event.pods().get(0).what().uid());
+                    pods.add(event.pods().get(0).details().uid());
                 } else if (counts && event.kind() == PodEvent.Kind.ENDED) {
-                    pods.remove(event.pods().get(0).what().uid());
+                    pods.remove(event.pods().get(0).details().uid());
                 }
             }
             return pods;
@@ -79,7 +79,7 @@ final class EventsRig {
         Set<String> pods(PodEvent.Kind kind) {
             return events.stream()
                     .filter(event -> event.kind() == kind)
-                    .map(event -> event.pods().get(0).what().uid())
+                    .map(event -> event.pods().get(0).details().uid())
                     .collect(Collectors.toCollection(TreeSet::new));
         }
 
@@ -90,7 +90,7 @@ final class EventsRig {
 
     /** One process, with its own connection to each cluster. */
     final class Sender {
-        final ControllerProcess life;
+        final ControllerProcess process;
         final Map<String, FaultyCluster> ports = new TreeMap<>();
         final EventsService service;
         private final Receiver receiver;
@@ -99,12 +99,12 @@ final class EventsRig {
 
         Sender(Receiver receiver, String... unreachable) {
             this.receiver = receiver;
-            life = new ControllerProcess(this::checkCall);
-            time = life.scheduler(rig.time);
+            process = new ControllerProcess(this::checkCall);
+            time = process.scheduler(rig.time);
             rig.servers.keySet().forEach(name -> ports.put(name, rig.port(name)));
             Stream.of(unreachable).forEach(name -> ports.get(name).down());
-            Fleet fleet = new Fleet(rig.fleet(life).members().stream()
-                    .map(each -> new FleetMember(each.spec(), life.cluster(ports.get(each.name()))))
+            Fleet fleet = new Fleet(rig.fleet(process).members().stream()
+                    .map(each -> new FleetMember(each.spec(), process.cluster(ports.get(each.name()))))
                     .toList());
             service = new EventsService(
                     fleet,
@@ -136,7 +136,7 @@ final class EventsRig {
                             || call.kind() == Kind.LEASE && "grey-events".equals(call.name()))
                     .isPresent();
             if (call.write() && !allowed) {
-                violations.add("a write to a foreign object: " + call.doing());
+                violations.add("a write to a foreign object: " + call.describe());
             }
         }
     }
@@ -149,7 +149,7 @@ final class EventsRig {
                 .orElse("");
     }
 
-    void pass(int seconds) {
+    void advance(int seconds) {
         rig.time.advance(Duration.ofSeconds(seconds));
     }
 
@@ -188,7 +188,11 @@ final class EventsRig {
 
     void assertInSync(Receiver receiver) {
         assertThat(violations).isEmpty();
-        assertThat(receiver.believed(true)).as("with repeated ids discarded").isEqualTo(running());
-        assertThat(receiver.believed(false)).as("with repeated ids applied").isEqualTo(running());
+        assertThat(receiver.reportedRunning(true))
+                .as("with repeated ids discarded")
+                .isEqualTo(running());
+        assertThat(receiver.reportedRunning(false))
+                .as("with repeated ids applied")
+                .isEqualTo(running());
     }
 }

@@ -38,30 +38,30 @@ class EventsServiceTest {
     /** The received event ids, which a receiver uses to discard duplicates. */
     private final Set<String> seen = new LinkedHashSet<>();
 
-    private final List<PodEvent> told = new ArrayList<>();
+    private final List<PodEvent> received = new ArrayList<>();
     /** The pods that are running according to the received events, by UID. */
-    private final Map<String, String> believed = new TreeMap<>();
+    private final Map<String, String> reportedRunning = new TreeMap<>();
 
     private final List<String> log = new ArrayList<>();
-    private boolean takes = true;
+    private boolean accepting = true;
     private final List<Runnable> held = new ArrayList<>();
 
     private CompletableFuture<Void> take(PodEvent event) {
         CompletableFuture<Void> taken = new CompletableFuture<>();
         Runnable work = () -> {
             if (seen.add(event.id())) {
-                told.add(event);
+                received.add(event);
                 event.pods().stream().limit(1).forEach(pod -> {
                     if (event.kind() == PodEvent.Kind.STARTED) {
-                        believed.put(pod.what().uid(), pod.what().key());
+                        reportedRunning.put(pod.details().uid(), pod.details().key());
                     } else if (event.kind() == PodEvent.Kind.ENDED) {
-                        believed.remove(pod.what().uid());
+                        reportedRunning.remove(pod.details().uid());
                     }
                 });
             }
             taken.complete(null);
         };
-        if (takes) {
+        if (accepting) {
             work.run();
         } else {
             held.add(work);
@@ -69,12 +69,12 @@ class EventsServiceTest {
         return taken;
     }
 
-    private EventsService begin(ControllerProcess life) {
-        return begin(life, rig.fleet(life));
+    private EventsService start(ControllerProcess process) {
+        return begin(process, rig.fleet(process));
     }
 
-    private EventsService begin(ControllerProcess life, Fleet fleet) {
-        Scheduler time = life.scheduler(rig.time);
+    private EventsService begin(ControllerProcess process, Fleet fleet) {
+        Scheduler time = process.scheduler(rig.time);
         EventsService service = new EventsService(
                 fleet,
                 new EventsService.Place(
@@ -90,11 +90,11 @@ class EventsServiceTest {
         return service;
     }
 
-    private void passes(int seconds) {
+    private void advance(int seconds) {
         rig.time.advance(Duration.ofSeconds(seconds));
     }
 
-    private Map<String, String> truth() {
+    private Map<String, String> actuallyRunning() {
         Map<String, String> running = new TreeMap<>();
         rig.servers.values().forEach(server -> server.list(Kind.POD, null, null).stream()
                 .filter(RunningPod::runs)
@@ -105,14 +105,14 @@ class EventsServiceTest {
         return running;
     }
 
-    private void deletes(String cluster) {
+    private void deletePod(String cluster) {
         HasMetadata pod = rig.servers.get(cluster).list(Kind.POD, Rig.NS, null).get(0);
         rig.servers
                 .get(cluster)
                 .delete("kubectl", Kind.POD, Rig.NS, pod.getMetadata().getName(), DeleteOptions.BACKGROUND);
     }
 
-    private void releases() {
+    private void runRelease() {
         Release release = rig.rollouts(new ControllerProcess())
                 .start(
                         CanaryBatchArgs.from(Map.of(
@@ -126,68 +126,68 @@ class EventsServiceTest {
     }
 
     @Test
-    void podsOfAReleaseAreThoseOfItsApp() {
-        begin(new ControllerProcess());
-        passes(60);
-        assertThat(believed).hasSize(4).isEqualTo(truth());
-        releases();
-        passes(60);
-        assertThat(believed).hasSize(4).isEqualTo(truth());
-        assertThat(told)
+    void podsOfAReleaseAreReportedUnderItsApp() {
+        start(new ControllerProcess());
+        advance(60);
+        assertThat(reportedRunning).hasSize(4).isEqualTo(actuallyRunning());
+        runRelease();
+        advance(60);
+        assertThat(reportedRunning).hasSize(4).isEqualTo(actuallyRunning());
+        assertThat(received)
                 .allSatisfy(
-                        event -> assertThat(event.pods().get(0).what().app()).isEqualTo("cart"));
-        assertThat(told.stream().filter(event -> event.kind() == PodEvent.Kind.STARTED))
-                .extracting(event -> event.pods().get(0).what().image())
+                        event -> assertThat(event.pods().get(0).details().app()).isEqualTo("cart"));
+        assertThat(received.stream().filter(event -> event.kind() == PodEvent.Kind.STARTED))
+                .extracting(event -> event.pods().get(0).details().image())
                 .contains("cart:v1", "cart:v2");
     }
 
     @Test
-    void theNextProcessGoesOnWhereTheLastOneStopped() {
-        EventsService first = begin(new ControllerProcess());
-        passes(60);
+    void nextProcessResumesFromTheSavedPosition() {
+        EventsService first = start(new ControllerProcess());
+        advance(60);
         CompletableFuture<Void> stopped = first.stop();
-        passes(5);
+        advance(5);
         assertThat(stopped).isCompleted();
-        int before = told.size();
-        deletes("gd9-a");
-        passes(60);
-        assertThat(told).hasSize(before);
-        begin(new ControllerProcess());
-        passes(60);
-        assertThat(believed).isEqualTo(truth());
-        assertThat(told.subList(before, told.size()))
+        int before = received.size();
+        deletePod("gd9-a");
+        advance(60);
+        assertThat(received).hasSize(before);
+        start(new ControllerProcess());
+        advance(60);
+        assertThat(reportedRunning).isEqualTo(actuallyRunning());
+        assertThat(received.subList(before, received.size()))
                 .extracting(PodEvent::kind)
                 .containsExactlyInAnyOrder(PodEvent.Kind.ENDED, PodEvent.Kind.STARTED);
     }
 
     @Test
-    void ofTwoProcessesOneTellsAndTheOtherTakesOver() {
+    void standbyProcessTakesOverWhenTheSenderDies() {
         ControllerProcess first = new ControllerProcess();
-        begin(first);
-        passes(60);
-        begin(new ControllerProcess());
-        passes(60);
+        start(first);
+        advance(60);
+        start(new ControllerProcess());
+        advance(60);
         assertThat(log).anyMatch(line -> line.endsWith("tells of events; this process waits until it ends"));
-        assertThat(seen).hasSameSizeAs(told);
+        assertThat(seen).hasSameSizeAs(received);
         first.die();
-        deletes("gd9-b");
-        passes(120);
-        assertThat(believed).isEqualTo(truth());
+        deletePod("gd9-b");
+        advance(120);
+        assertThat(reportedRunning).isEqualTo(actuallyRunning());
     }
 
     @Test
-    void whatTheServerHasForgottenIsSaidAndWhoeverIsGoneIsToldOf() {
+    void compactionSendsMissedAndReportsEndedPods() {
         ControllerProcess first = new ControllerProcess();
-        begin(first);
-        passes(60);
+        start(first);
+        advance(60);
         first.die();
-        deletes("gd9-a");
-        passes(60);
+        deletePod("gd9-a");
+        advance(60);
         rig.servers.get("gd9-a").compact();
-        begin(new ControllerProcess());
-        passes(120);
-        assertThat(believed).isEqualTo(truth());
-        assertThat(told.stream().filter(event -> event.kind() == PodEvent.Kind.MISSED))
+        start(new ControllerProcess());
+        advance(120);
+        assertThat(reportedRunning).isEqualTo(actuallyRunning());
+        assertThat(received.stream().filter(event -> event.kind() == PodEvent.Kind.MISSED))
                 .extracting(PodEvent::cluster)
                 .containsExactly("gd9-a");
         assertThat(log).anyMatch(line -> line.startsWith("gd9-a has forgotten what happened since the last event"));
@@ -195,42 +195,42 @@ class EventsServiceTest {
 
     /** Each process dies at a random moment, possibly in the middle of a delivery. */
     @Test
-    void noProcessThatDiesLeavesAnEventOut() {
+    void crashesLoseNoEvents() {
         for (long seed = 1; seed <= 30; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             for (int process = 0; process < 3; process++) {
                 ControllerProcess life = new ControllerProcess();
-                begin(life);
-                passes(31 + random.nextInt(20));
-                takes = random.nextBoolean();
-                deletes(random.nextBoolean() ? "gd9-a" : "gd9-b");
+                start(life);
+                advance(31 + random.nextInt(20));
+                accepting = random.nextBoolean();
+                deletePod(random.nextBoolean() ? "gd9-a" : "gd9-b");
                 rig.time.advance(Duration.ofMillis(random.nextInt(15_000)));
                 life.die();
-                takes = true;
+                accepting = true;
                 held.clear();
             }
             ControllerProcess last = new ControllerProcess();
-            begin(last);
-            passes(120);
-            assertThat(believed).as("seed " + seed).isEqualTo(truth());
+            start(last);
+            advance(120);
+            assertThat(reportedRunning).as("seed " + seed).isEqualTo(actuallyRunning());
             last.die();
         }
-        assertThat(told).noneMatch(event -> event.kind() == PodEvent.Kind.MISSED);
+        assertThat(received).noneMatch(event -> event.kind() == PodEvent.Kind.MISSED);
     }
 
     @Test
-    void aReceiverThatIsSlowDelaysEventsAndLosesNone() {
-        begin(new ControllerProcess());
-        passes(60);
-        takes = false;
-        deletes("gd9-a");
-        deletes("gd9-b");
-        passes(300);
-        takes = true;
+    void slowReceiverDelaysEventsButLosesNone() {
+        start(new ControllerProcess());
+        advance(60);
+        accepting = false;
+        deletePod("gd9-a");
+        deletePod("gd9-b");
+        advance(300);
+        accepting = true;
         List<Runnable> late = List.copyOf(held);
         late.forEach(Runnable::run);
-        passes(60);
-        assertThat(believed).isEqualTo(truth());
+        advance(60);
+        assertThat(reportedRunning).isEqualTo(actuallyRunning());
     }
 
     private static Fleet inOneNetwork(Fleet fleet) {
@@ -247,23 +247,23 @@ class EventsServiceTest {
 
     /** Simulated clusters assign the same addresses, like real clusters with separate networks. */
     @Test
-    void twoPodsWithOneAddressAreAnAlarmWhereClustersShareANetwork() {
-        ControllerProcess life = new ControllerProcess();
-        begin(life);
-        passes(120);
-        assertThat(told).noneMatch(event -> event.kind() == PodEvent.Kind.ADDRESS_SHARED);
-        life.die();
+    void sharedAddressRaisesAnAlarmOnlyWithinOneNetwork() {
+        ControllerProcess process = new ControllerProcess();
+        start(process);
+        advance(120);
+        assertThat(received).noneMatch(event -> event.kind() == PodEvent.Kind.ADDRESS_SHARED);
+        process.die();
 
         ControllerProcess second = new ControllerProcess();
         begin(second, inOneNetwork(rig.fleet(second)));
-        passes(120);
-        List<PodEvent> alarms = told.stream()
+        advance(120);
+        List<PodEvent> alarms = received.stream()
                 .filter(event -> event.kind() == PodEvent.Kind.ADDRESS_SHARED)
                 .toList();
         assertThat(alarms).isNotEmpty().allSatisfy(event -> {
             assertThat(event.pods()).extracting(PodEvent.Pod::cluster).containsExactlyInAnyOrder("gd9-a", "gd9-b");
             assertThat(new TreeSet<>(
-                            event.pods().stream().map(pod -> pod.what().ip()).toList()))
+                            event.pods().stream().map(pod -> pod.details().ip()).toList()))
                     .hasSize(1);
         });
         assertThat(log)
@@ -276,24 +276,24 @@ class EventsServiceTest {
         rig.ports.get("gd9-b").down();
         ControllerProcess first = new ControllerProcess();
         begin(first, inOneNetwork(rig.fleet(first)));
-        passes(5);
+        advance(5);
         ControllerProcess second = new ControllerProcess();
         List<FleetMember> members = rig.fleet(second).members().stream()
                 .map(each -> new FleetMember(each.spec(), second.cluster(rig.port(each.name()))))
                 .toList();
         begin(second, inOneNetwork(new Fleet(members)));
-        passes(120);
-        assertThat(told).anyMatch(event -> event.kind() == PodEvent.Kind.ADDRESS_SHARED);
+        advance(120);
+        assertThat(received).anyMatch(event -> event.kind() == PodEvent.Kind.ADDRESS_SHARED);
     }
 
     @Test
-    void itNeedsTheRightsOfItsRoleAndNoMore() {
+    void exampleRbacRulesAreSufficientAndMinimal() {
         Granted granted = new Granted("events.yaml");
         rig.servers.values().forEach(server -> granted.in(server, Rbac.ANY));
-        EventsService first = begin(new ControllerProcess());
-        passes(60);
+        EventsService first = start(new ControllerProcess());
+        advance(60);
         first.stop();
-        passes(5);
+        advance(5);
         // Orphan the ReplicaSet, so that the service must reread the next pod to find its app.
         rig.servers
                 .get("gd9-a")
@@ -307,19 +307,19 @@ class EventsServiceTest {
                                 Optional.empty(),
                                 Optional.empty(),
                                 Optional.empty()));
-        deletes("gd9-a");
-        begin(new ControllerProcess());
-        passes(60);
-        assertThat(believed).isEqualTo(truth());
-        granted.assertAllOfItIsNeeded();
+        deletePod("gd9-a");
+        start(new ControllerProcess());
+        advance(60);
+        assertThat(reportedRunning).isEqualTo(actuallyRunning());
+        granted.assertAllPermissionsUsed();
     }
 
     @Test
     void anEventIsACloudEventInOneLine() {
-        begin(new ControllerProcess());
-        passes(60);
-        PodEvent event = told.get(0);
-        RunningPod pod = event.pods().get(0).what();
+        start(new ControllerProcess());
+        advance(60);
+        PodEvent event = received.get(0);
+        RunningPod pod = event.pods().get(0).details();
         assertThat(event.json())
                 .isEqualTo("{\"specversion\":\"1.0\",\"id\":\"" + pod.uid() + "/started/" + pod.ip()
                         + "\",\"source\":\"/clusters/" + event.cluster()

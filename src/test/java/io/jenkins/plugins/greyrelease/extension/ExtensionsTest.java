@@ -36,7 +36,7 @@ class ExtensionsTest {
     public static class OtherHello extends Hello {}
 
     @Test
-    void serviceFilesNameThem() throws IOException {
+    void extensionsAreLoadedFromServiceFiles() throws IOException {
         Extensions found = found(Hello.class.getName(), Bonjour.class.getName());
 
         assertThat(found.all(Greeting.class)).hasSize(2);
@@ -46,7 +46,7 @@ class ExtensionsTest {
     }
 
     @Test
-    void anUnknownNameIsAnsweredWithTheKnownOnes() throws IOException {
+    void unknownNameErrorListsTheKnownNames() throws IOException {
         Extensions found = found(Hello.class.getName(), Bonjour.class.getName());
 
         assertThatThrownBy(() -> found.named(Greeting.class, "hallo"))
@@ -55,7 +55,7 @@ class ExtensionsTest {
     }
 
     @Test
-    void twoOfOneNameAreRefused() throws IOException {
+    void duplicateNamesAreRejected() throws IOException {
         Extensions found = found(Hello.class.getName(), OtherHello.class.getName(), Bonjour.class.getName());
 
         assertThatThrownBy(() -> found.named(Greeting.class, "hello"))
@@ -66,7 +66,7 @@ class ExtensionsTest {
     }
 
     @Test
-    void aClassThatIsNotThereIsNamed() throws IOException {
+    void missingClassIsReportedByName() throws IOException {
         Extensions found = found("org.example.Gone");
 
         assertThatThrownBy(() -> found.all(Greeting.class))

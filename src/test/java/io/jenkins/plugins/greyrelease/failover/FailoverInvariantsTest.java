@@ -37,7 +37,7 @@ class FailoverInvariantsTest {
     }
 
     @Test
-    void theSourceIsScaledDownBeforeTheNewPodsAreAvailable() {
+    void scalingTheSourceDownTooEarlyIsAViolation() {
         write("west", 6, "2");
         write("east", 0, "4");
 
@@ -45,7 +45,7 @@ class FailoverInvariantsTest {
     }
 
     @Test
-    void theReplicasMultiply() {
+    void multipliedReplicasAreAViolation() {
         write("west", 18, "2");
         assertThat(violated()).isEmpty();
         write("west", 19, "2");
@@ -54,7 +54,7 @@ class FailoverInvariantsTest {
     }
 
     @Test
-    void podsRemainAfterTheReturn() {
+    void podsLeftAfterAReturnAreAViolation() {
         write("west", 6, "2");
         write("west", 3, null);
 
@@ -62,7 +62,7 @@ class FailoverInvariantsTest {
     }
 
     @Test
-    void successIsReportedForAnAppThatHasNotMoved() {
+    void successForAnUnmovedAppIsAViolation() {
         sites.rig
                 .invariants
                 .failovers()

@@ -57,7 +57,7 @@ class FailoverOmissionsTest {
                         "StatefulSet shop/queue in east",
                         "CronJob shop/invoices in east",
                         "Pod shop/cart-debug in east"));
-        assertThat(sites.story()).contains("stays behind:", "1 app has moved; 4 workloads stay behind");
+        assertThat(sites.diagnostics()).contains("stays behind:", "1 app has moved; 4 workloads stay behind");
     }
 
     @Test
@@ -114,7 +114,7 @@ class FailoverOmissionsTest {
     }
 
     @Test
-    void aReturnChecksWhatThePodsNeed() {
+    void aReturnChecksThePodsDependencies() {
         sites.started().move("east", "west");
         sites.patch("east", Kind.DEPLOYMENT, "cart", """
                 {"spec": {"template": {"spec": {"imagePullSecrets": [{"name": "registry"}]}}}}""");
@@ -176,6 +176,6 @@ class FailoverOmissionsTest {
 
         sites.started().run("east", "west", PLAN);
 
-        assertThat(sites.story()).contains("warning: Flux manages apps in west and may reset their replicas");
+        assertThat(sites.diagnostics()).contains("warning: Flux manages apps in west and may reset their replicas");
     }
 }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class FailoverPlannerTest {
 
     @Test
-    void ofTwoHundredAppsTheOneThatFitsNowhereIsNamedBeforeAnythingMoves() {
+    void planRejectsOnlyTheAppThatFitsNowhere() {
         TwoSites sites = new TwoSites(1, 40).app("search", 2, 0, "15").settled();
         for (int i = 0; i < 199; i++) {
             sites.app("app-" + i, 2, i % 2, "500m");
@@ -28,22 +28,22 @@ class FailoverPlannerTest {
         FailoverPlan plan = sites.plan();
 
         assertThat(plan.moves()).hasSize(199).allMatch(move -> move.receiver().equals("nh-a") && move.pods() == 2);
-        assertThat(plan.refused()).extracting(FailoverPlan.Refusal::words).containsExactly("""
+        assertThat(plan.refused()).extracting(FailoverPlan.Refusal::describe).containsExactly("""
                 shop/search from gd9-a: nh-a: its nodes have room for 0 of 2 pods""");
         assertThat(PlanText.summary(plan)).isEqualTo("199 apps with 398 pods can go, 1 cannot");
     }
 
     @Test
-    void everythingThatAnAppLacksInTheOtherClusterIsSaid() {
+    void planListsAllObjectsMissingInTheTarget() {
         TwoSites sites = new TwoSites(1, 4)
-                .app("cart", 2, 0, "1", TwoSites::needy)
+                .app("cart", 2, 0, "1", TwoSites::withDependencies)
                 .app("web", 2, 0, "1")
                 .app("pay", 2, 0, "1");
-        sites.fresh.server().delete("ann", Kind.SERVICE, TwoSites.NS, "web", DeleteOptions.BACKGROUND);
-        sites.fresh.server().delete("ann", Kind.DEPLOYMENT, TwoSites.NS, "pay", DeleteOptions.BACKGROUND);
+        sites.target.server().delete("ann", Kind.SERVICE, TwoSites.NS, "web", DeleteOptions.BACKGROUND);
+        sites.target.server().delete("ann", Kind.DEPLOYMENT, TwoSites.NS, "pay", DeleteOptions.BACKGROUND);
 
         assertThat(sites.plan().refused())
-                .extracting(FailoverPlan.Refusal::words)
+                .extracting(FailoverPlan.Refusal::describe)
                 .containsExactly(
                         "shop/cart from gd9-a: nh-a: configmap \"settings\" not found, secret \"harbor\" not found,"
                                 + " persistentvolumeclaim \"data\" not found, serviceaccount \"cart\" not found",
@@ -53,7 +53,7 @@ class FailoverPlannerTest {
     }
 
     @Test
-    void whereRoomIsShortTheHigherPriorityGetsIt() {
+    void higherPriorityAppGetsScarceCapacity() {
         TwoSites sites = new TwoSites(1, 2).app("a-batch", 2, 0, "10").app("shop", 2, 0, "10", priority("high"));
         for (SimulatedCluster each : sites.fleet.clusters()) {
             TwoSites.put(
@@ -87,7 +87,7 @@ class FailoverPlannerTest {
     void aQuotaIsSharedByTheAppsOfItsNamespace() {
         TwoSites sites = new TwoSites(1, 4).app("cart", 3, 0, "1").app("web", 3, 0, "1");
         TwoSites.put(
-                sites.fresh,
+                sites.target,
                 Kind.RESOURCE_QUOTA,
                 new ResourceQuotaBuilder()
                         .withNewMetadata()
@@ -100,19 +100,19 @@ class FailoverPlannerTest {
                         .build());
 
         assertThat(sites.plan().refused())
-                .extracting(FailoverPlan.Refusal::words)
+                .extracting(FailoverPlan.Refusal::describe)
                 .containsExactly("shop/web from gd9-a: nh-a: ResourceQuota/team leaves 2 of pods, 3 more pods need 3");
     }
 
     @Test
-    void appsUnderReleaseAndThoseThatTheirAutoscalerHoldsDownStay() {
+    void appsInAReleaseOrAboveMaxReplicasAreRejected() {
         TwoSites sites = new TwoSites(1, 4).app("cart", 4, 4, "1").app("web", 2, 2, "1", app -> app.editMetadata()
                 .addToLabels(ReleaseLabels.RELEASE, "x7f2a")
                 .endMetadata());
-        TwoSites.autoscaler(sites.fresh, "cart", null, 6);
+        TwoSites.autoscaler(sites.target, "cart", null, 6);
 
         assertThat(sites.plan().refused())
-                .extracting(FailoverPlan.Refusal::words)
+                .extracting(FailoverPlan.Refusal::describe)
                 .containsExactly(
                         "shop/cart from gd9-a: nh-a: horizontalpodautoscaler/cart allows 6 pods, and it needs 8; raise"
                                 + " its maxReplicas",
@@ -120,18 +120,18 @@ class FailoverPlannerTest {
     }
 
     @Test
-    void aSiteThatIsSilentIsTakenToRunWhatTheOtherOneRuns() {
+    void unreachableSourceIsAssumedToHaveTheTargetsReplicas() {
         TwoSites sites =
                 new TwoSites(1, 4).app("cart", 3, 2, "1").app("cold", 3, 0, "1").settled();
-        sites.old.port().down();
+        sites.source.port().down();
 
         FailoverPlan plan = sites.plan();
 
         assertThat(plan.moves())
-                .extracting(move -> move.app().words(), Move::giver, Move::receiver, Move::pods)
+                .extracting(move -> move.app().describe(), Move::giver, Move::receiver, Move::pods)
                 .containsExactly(tuple("shop/cart", "gd9-a", "nh-a", 2));
         assertThat(plan.refused())
-                .extracting(FailoverPlan.Refusal::words)
+                .extracting(FailoverPlan.Refusal::describe)
                 .isEqualTo(List.of("shop/cold from gd9-a: it has no pods in nh-a, and nobody has noted how many"
                         + " it had in gd9-a; scale it by hand"));
         assertThat(plan.remarks()).singleElement().asString().startsWith("gd9-a does not answer. ");

@@ -17,13 +17,13 @@ import org.junit.jupiter.api.Test;
 class FailoverRightsTest {
 
     @Test
-    void theRightsOfTheExamplesAreEnoughAndAllOfThemAreNeeded() {
+    void exampleRolesAreSufficientAndMinimal() {
         TwoSites sites = new TwoSites(1, 4);
-        sites.fleet.clusters().forEach(FailoverRightsTest::needs);
-        sites.app("cart", 2, 1, "1", TwoSites::needy).settled();
+        sites.fleet.clusters().forEach(FailoverRightsTest::createDependencies);
+        sites.app("cart", 2, 1, "1", TwoSites::withDependencies).settled();
         Granted granted =
-                new Granted("cluster-failover.yaml", "failover-checks.yaml").in(sites.fresh.server(), Rbac.ANY);
-        new Granted("cluster-failover.yaml", "failover-checks.yaml").in(sites.old.server(), Rbac.ANY);
+                new Granted("cluster-failover.yaml", "failover-checks.yaml").in(sites.target.server(), Rbac.ANY);
+        new Granted("cluster-failover.yaml", "failover-checks.yaml").in(sites.source.server(), Rbac.ANY);
 
         FailoverResult away = sites.run(false);
         FailoverResult back = sites.run(true);
@@ -37,14 +37,14 @@ class FailoverRightsTest {
                 .isEqualTo(back.moved())
                 .isEqualTo(again.moved())
                 .hasSize(1);
-        granted.assertAllOfItIsNeeded();
+        granted.assertAllPermissionsUsed();
     }
 
     @Test
     void withoutTheRoleForChecksAFailoverWarnsAndSucceeds() {
         TwoSites sites = new TwoSites(1, 4);
-        sites.fleet.clusters().forEach(FailoverRightsTest::needs);
-        sites.app("cart", 2, 1, "1", TwoSites::needy).settled();
+        sites.fleet.clusters().forEach(FailoverRightsTest::createDependencies);
+        sites.app("cart", 2, 1, "1", TwoSites::withDependencies).settled();
         sites.fleet.clusters().forEach(cluster -> new Granted("cluster-failover.yaml").in(cluster.server(), Rbac.ANY));
 
         assertThat(sites.run(false).outcome()).isEqualTo(Outcome.DONE);
@@ -57,7 +57,7 @@ class FailoverRightsTest {
                         "examples/rbac/failover-checks.yaml");
     }
 
-    private static void needs(SimulatedCluster cluster) {
+    private static void createDependencies(SimulatedCluster cluster) {
         TwoSites.put(
                 cluster,
                 Kind.SERVICE_ACCOUNT,

@@ -36,7 +36,7 @@ class FailoverSequencesTest {
     private final ThreeSites sites = new ThreeSites(1);
 
     private void assertReplicas(Integer... expected) {
-        assertThat(sites.replicas(APP)).as(sites::story).containsExactly(expected);
+        assertThat(sites.replicas(APP)).as(sites::diagnostics).containsExactly(expected);
     }
 
     private void assertRestored(Integer... expected) {
@@ -48,7 +48,7 @@ class FailoverSequencesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 2})
-    void thereAndBackAndThereAgainKeepsTheTotal(int west) {
+    void repeatedMovesKeepTheTotalReplicas(int west) {
         sites.app(APP, 4, west, 0).started();
 
         sites.move("east", "west");
@@ -107,7 +107,7 @@ class FailoverSequencesTest {
 
     @ParameterizedTest
     @CsvSource({"true, 0", "true, 3000", "false, 0", "false, 3000"})
-    void ofTwoOppositeRunsOneWins(boolean mayUseLeases, long delayMillis) {
+    void exactlyOneOfTwoOppositeRunsSucceeds(boolean mayUseLeases, long delayMillis) {
         sites.app(APP, 4, 4, 0).started().mayUseLeases = mayUseLeases;
 
         ThreeSites.Run first = sites.start(new ControllerProcess(), EAST, WEST, Map.of());
@@ -115,7 +115,7 @@ class FailoverSequencesTest {
         ThreeSites.Run second = sites.start(new ControllerProcess(), WEST, EAST, Map.of());
 
         List<Status> ends = List.of(sites.end(first).status(), sites.end(second).status());
-        assertThat(ends).as(sites::story).containsExactlyInAnyOrder(Status.SUCCESS, Status.ABORTED);
+        assertThat(ends).as(sites::diagnostics).containsExactlyInAnyOrder(Status.SUCCESS, Status.ABORTED);
         assertThat(sites.replicas(APP)).isEqualTo(ends.get(0) == Status.SUCCESS ? List.of(0, 8, 0) : List.of(8, 0, 0));
     }
 
@@ -128,13 +128,13 @@ class FailoverSequencesTest {
         ThreeSites.Run second = sites.start(new ControllerProcess(), List.of("north"), WEST, Map.of());
 
         assertThat(List.of(sites.end(first).status(), sites.end(second).status()))
-                .as(sites::story)
+                .as(sites::diagnostics)
                 .containsOnly(Status.SUCCESS);
         assertReplicas(0, 9, 0);
     }
 
     @Test
-    void ofTwoRunsToDifferentTargetsTheSecondFailsAndLeavesNothing() {
+    void secondRunToAnotherTargetFailsWithoutLeftovers() {
         sites.app(APP, 4, 0, 0).started();
         ThreeSites.Run first = sites.start(new ControllerProcess(), EAST, WEST, Map.of());
         sites.advance(Duration.ofSeconds(1));
@@ -165,11 +165,11 @@ class FailoverSequencesTest {
             wasKilled = !process.alive();
             if (!isReturn) {
                 fresh.move("east", "west");
-                assertThat(fresh.replicas(APP)).as(fresh::story).containsExactly(0, 4 + west, 0);
+                assertThat(fresh.replicas(APP)).as(fresh::diagnostics).containsExactly(0, 4 + west, 0);
             }
             fresh.back("east", "west");
 
-            assertThat(fresh.replicas(APP)).as(fresh::story).containsExactly(4, west, 0);
+            assertThat(fresh.replicas(APP)).as(fresh::diagnostics).containsExactly(4, west, 0);
             assertThat(List.of(fresh.minimum("east", APP), fresh.minimum("west", APP)))
                     .containsOnly(2);
             assertThat(fresh.labels()).isEmpty();
@@ -178,7 +178,7 @@ class FailoverSequencesTest {
     }
 
     @Test
-    void aStandbyWhoseAutoscalerHasGrownHandsItsLoadBack() {
+    void aReturnIncludesPodsThatTheStandbysAutoscalerAdded() {
         sites.app(APP, 4, 0, 0).started();
         sites.end(sites.hpaPolicy(APP, List.of("east", "west"), 4, 20));
         sites.move("east", "west");
@@ -230,7 +230,7 @@ class FailoverSequencesTest {
         sites.rig
                 .ports
                 .get("west")
-                .begin(Fault.always(call -> call.kind().equals(Kind.HPA), Fault.slow(Duration.ofMinutes(2)))
+                .start(Fault.always(call -> call.kind().equals(Kind.HPA), Fault.slow(Duration.ofMinutes(2)))
                         .times(1));
         ThreeSites.Run policy = sites.hpaPolicy(APP, WEST, 1, 20);
         sites.advance(Duration.ofSeconds(1));
@@ -238,7 +238,7 @@ class FailoverSequencesTest {
         sites.back("east", "west");
 
         assertThat(sites.end(policy).status()).isEqualTo(Status.SUCCESS);
-        assertThat(sites.story()).contains("because of a failover, the minimum is 5");
+        assertThat(sites.diagnostics()).contains("because of a failover, the minimum is 5");
         assertThat(sites.minimum("west", APP)).isEqualTo(1);
         assertRestored(4, 2, 0);
     }
@@ -293,7 +293,7 @@ class FailoverSequencesTest {
     }
 
     @Test
-    void aSourceThatAUserScalesDownAfterAnInterruptedMoveStaysSo() {
+    void manualScaleDownAfterAnInterruptedMoveIsKept() {
         sites.app(APP, 4, 2, 0).started();
         ThreeSites.Run run = sites.start(new ControllerProcess(), EAST, WEST, Map.of());
         sites.advance(Duration.ofSeconds(5));
@@ -354,7 +354,8 @@ class FailoverSequencesTest {
         sites.back("east", "west");
 
         assertRestored(4, 2, 0);
-        assertThat(sites.story()).contains("shop/cart runs another version in east (cart:v1) than in west (cart:v2)");
+        assertThat(sites.diagnostics())
+                .contains("shop/cart runs another version in east (cart:v1) than in west (cart:v2)");
     }
 
     private ReleaseSpec release(String cluster) {
@@ -369,10 +370,10 @@ class FailoverSequencesTest {
 
         Release release = sites.rig.start(release("west"));
         assertThat(sites.end(run).status()).isEqualTo(Status.SUCCESS);
-        assertThat(sites.story()).doesNotContain("grey-release/release");
+        assertThat(sites.diagnostics()).doesNotContain("grey-release/release");
         sites.rig.end(release);
 
-        assertThat(sites.rig.said("holds the lock while it moves the app's pods"))
+        assertThat(sites.rig.hasLogged("holds the lock while it moves the app's pods"))
                 .isTrue();
         assertReplicas(0, 6, 0);
         assertThat(PodImages.of(sites.server("west")
@@ -398,12 +399,12 @@ class FailoverSequencesTest {
 
         StepOutcome outcome = sites.run("east", "west", Map.of("timeout", "1m"));
 
-        assertThat(outcome.status()).as(sites::story).isEqualTo(Status.UNSTABLE);
+        assertThat(outcome.status()).as(sites::diagnostics).isEqualTo(Status.UNSTABLE);
         assertThat(sites.replicas(APP).get(1)).isEqualTo(6);
     }
 
     @Test
-    void inTheLastBatchOfAReleaseAnAppIsNotedInFullAndCannotMove() {
+    void appInItsLastBatchIsNotedWithAllReplicasAndCannotMove() {
         sites.app(APP, 4, 2, 0).started();
         sites.rig.judge = batch -> sites.rig.checks.size() < 2
                 ? CompletableFuture.completedFuture(new Verdict.Passed())

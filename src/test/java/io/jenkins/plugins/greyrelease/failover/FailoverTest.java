@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class FailoverTest {
 
     @Test
-    void podsComeUpThereBeforeTheyGoHereAndReturnTheSameWay() {
+    void moveAndReturnScaleUpBeforeScalingDown() {
         TwoSites sites = new TwoSites(1, 4)
                 .app("cart", 4, 2, "1")
                 .app("web", 3, 0, "1")
@@ -31,34 +31,35 @@ class FailoverTest {
 
         assertThat(away.outcome()).as(away.reason()).isEqualTo(Outcome.DONE);
         assertThat(away.moved()).containsExactlyInAnyOrder("shop/cart", "shop/web");
-        assertThat(sites.replicas(sites.old, "cart")).isZero();
-        assertThat(sites.replicas(sites.fresh, "cart")).isEqualTo(6);
-        assertThat(sites.replicas(sites.fresh, "web")).isEqualTo(3);
+        assertThat(sites.replicas(sites.source, "cart")).isZero();
+        assertThat(sites.replicas(sites.target, "cart")).isEqualTo(6);
+        assertThat(sites.replicas(sites.target, "web")).isEqualTo(3);
         assertThat(sites.run(false).plan().moves()).as("a second time").isEmpty();
 
         FailoverResult back = sites.run(true);
 
         assertThat(back.outcome()).as(back.reason()).isEqualTo(Outcome.DONE);
-        assertThat(sites.replicas(sites.old, "cart")).isEqualTo(4);
-        assertThat(sites.replicas(sites.fresh, "cart")).isEqualTo(2);
-        assertThat(sites.replicas(sites.old, "web")).isEqualTo(3);
-        assertThat(sites.replicas(sites.fresh, "web")).isZero();
-        assertThat(TwoSites.marks(sites.app(sites.old, "cart"))).isEmpty();
-        assertThat(TwoSites.marks(sites.app(sites.fresh, "cart"))).isEmpty();
-        assertThat(sites.fewest).containsEntry("cart", 6).containsEntry("web", 3);
-        assertThat(deeds(sites.fresh)).containsExactly("ann: moved from gd9-a to nh-a with 4 pods");
-        assertThat(deeds(sites.old)).containsExactly("ann: returned from nh-a to gd9-a");
+        assertThat(sites.replicas(sites.source, "cart")).isEqualTo(4);
+        assertThat(sites.replicas(sites.target, "cart")).isEqualTo(2);
+        assertThat(sites.replicas(sites.source, "web")).isEqualTo(3);
+        assertThat(sites.replicas(sites.target, "web")).isZero();
+        assertThat(TwoSites.failoverLabels(sites.app(sites.source, "cart"))).isEmpty();
+        assertThat(TwoSites.failoverLabels(sites.app(sites.target, "cart"))).isEmpty();
+        assertThat(sites.minAvailable).containsEntry("cart", 6).containsEntry("web", 3);
+        assertThat(history(sites.target)).containsExactly("ann: moved from gd9-a to nh-a with 4 pods");
+        assertThat(history(sites.source)).containsExactly("ann: returned from nh-a to gd9-a");
     }
 
     /** The history entries of the app cart. */
-    private static List<String> deeds(SimulatedCluster cluster) {
-        return AppDeeds.in(cluster.server().get(Kind.CONFIG_MAP, TwoSites.NS, ReleaseLabels.own("cart"))).stream()
+    private static List<String> history(SimulatedCluster cluster) {
+        return AppDeeds.in(cluster.server().get(Kind.CONFIG_MAP, TwoSites.NS, ReleaseLabels.objectName("cart")))
+                .stream()
                 .map(each -> each.by() + ": " + each.text())
                 .toList();
     }
 
     @Test
-    void ofTwoHundredAppsOneThatCannotGoIsSaidBeforeAnythingMoves() {
+    void oneRejectedAppBlocksAllMovesUnlessPartlyIsSet() {
         TwoSites sites = new TwoSites(1, 40).app("search", 1, 0, "15").settled();
         for (int i = 0; i < 199; i++) {
             sites.app("app-" + i, 2, i % 2, "500m");
@@ -70,7 +71,7 @@ class FailoverTest {
         assertThat(refused.outcome()).isEqualTo(Outcome.REFUSED);
         assertThat(refused.reason())
                 .contains("nothing was changed", "shop/search from gd9-a: nh-a: its nodes have room for 0 of 1 pod");
-        assertThat(sites.replicas(sites.fresh, "app-0")).isZero();
+        assertThat(sites.replicas(sites.target, "app-0")).isZero();
 
         FailoverTerms partly =
                 new FailoverTerms(false, true, false, false, Duration.ofSeconds(10), Duration.ofMinutes(30));
@@ -79,90 +80,90 @@ class FailoverTest {
 
         assertThat(others.outcome()).as(others.reason()).isEqualTo(Outcome.DONE);
         assertThat(others.moved()).hasSize(199);
-        assertThat(sites.replicas(sites.old, "search")).isEqualTo(1);
+        assertThat(sites.replicas(sites.source, "search")).isEqualTo(1);
         for (int i = 0; i < 199; i++) {
-            assertThat(sites.replicas(sites.old, "app-" + i)).isZero();
-            assertThat(sites.replicas(sites.fresh, "app-" + i)).isEqualTo(2 + i % 2);
-            assertThat(sites.fewest.get("app-" + i)).isEqualTo(2 + i % 2);
+            assertThat(sites.replicas(sites.source, "app-" + i)).isZero();
+            assertThat(sites.replicas(sites.target, "app-" + i)).isEqualTo(2 + i % 2);
+            assertThat(sites.minAvailable.get("app-" + i)).isEqualTo(2 + i % 2);
         }
     }
 
     @Test
-    void whereTheOldClusterIsCutOffAPersonDecidesAndItsPodsGoWhenItAnswersAgain() {
+    void unreachableSourceNeedsConfirmationAndIsScaledDownLater() {
         TwoSites sites = new TwoSites(1, 4).app("cart", 3, 2, "1").settled().watched();
-        sites.old.port().down();
+        sites.source.port().down();
 
         CompletableFuture<FailoverResult> result =
                 sites.failover(new ControllerProcess(), TwoSites.terms(false)).start();
-        sites.until(() -> !sites.asked.isEmpty());
+        sites.until(() -> !sites.confirmations.isEmpty());
         sites.time.advance(Duration.ofMinutes(20));
         assertThat(sites.log).anyMatch(line -> line.endsWith("Is it certain that gd9-a is off?"));
-        assertThat(sites.replicas(sites.fresh, "cart")).isEqualTo(2);
-        sites.asked.get(0).complete("");
+        assertThat(sites.replicas(sites.target, "cart")).isEqualTo(2);
+        sites.confirmations.get(0).complete("");
 
         assertThat(sites.end(result).outcome()).isEqualTo(Outcome.OPEN);
-        assertThat(sites.replicas(sites.fresh, "cart")).isEqualTo(4);
-        assertThat(sites.replicas(sites.old, "cart")).as("it was not off").isEqualTo(3);
+        assertThat(sites.replicas(sites.target, "cart")).isEqualTo(4);
+        assertThat(sites.replicas(sites.source, "cart")).as("it was not off").isEqualTo(3);
 
-        sites.old.port().up();
+        sites.source.port().up();
         FailoverResult again = sites.run(false);
 
         assertThat(again.outcome()).as(again.reason()).isEqualTo(Outcome.DONE);
-        assertThat(sites.replicas(sites.old, "cart")).isZero();
-        assertThat(sites.replicas(sites.fresh, "cart"))
+        assertThat(sites.replicas(sites.source, "cart")).isZero();
+        assertThat(sites.replicas(sites.target, "cart"))
                 .as("two of its own, three that came")
                 .isEqualTo(5);
         assertThat(sites.run(true).outcome()).isEqualTo(Outcome.DONE);
-        assertThat(sites.replicas(sites.old, "cart")).isEqualTo(3);
-        assertThat(sites.replicas(sites.fresh, "cart")).isEqualTo(2);
-        assertThat(sites.fewest).containsEntry("cart", 5);
+        assertThat(sites.replicas(sites.source, "cart")).isEqualTo(3);
+        assertThat(sites.replicas(sites.target, "cart")).isEqualTo(2);
+        assertThat(sites.minAvailable).containsEntry("cart", 5);
     }
 
     @Test
-    void whoeverIsNotSureLeavesEverythingAsItIs() {
+    void rejectedConfirmationChangesNothing() {
         TwoSites sites = new TwoSites(1, 4).app("cart", 3, 2, "1").settled();
-        sites.old.port().down();
+        sites.source.port().down();
         CompletableFuture<FailoverResult> result =
                 sites.failover(new ControllerProcess(), TwoSites.terms(false)).start();
-        sites.until(() -> !sites.asked.isEmpty());
+        sites.until(() -> !sites.confirmations.isEmpty());
 
-        sites.asked.get(0).complete("rejected by ann: its switch is down");
+        sites.confirmations.get(0).complete("rejected by ann: its switch is down");
 
         assertThat(sites.end(result).outcome()).isEqualTo(Outcome.REFUSED);
         assertThat(result.join().reason()).contains("nothing was changed", "its switch is down");
-        assertThat(sites.replicas(sites.fresh, "cart")).isEqualTo(2);
+        assertThat(sites.replicas(sites.target, "cart")).isEqualTo(2);
     }
 
     @Test
-    void requestsFollowOnceWhenAllPodsAreUpAndBeforeAnyGo() {
+    void trafficIsSwitchedOnceBeforeAnyScaleDown() {
         TwoSites sites =
                 new TwoSites(1, 4).app("cart", 3, 0, "1").app("web", 3, 1, "1").settled();
-        List<CompletableFuture<String>> asked = new ArrayList<>();
-        sites.requests = moves -> {
+        List<CompletableFuture<String>> switchCalls = new ArrayList<>();
+        sites.trafficSwitch = moves -> {
             assertThat(moves).hasSize(2);
-            assertThat(sites.replicas(sites.old, "cart") + sites.replicas(sites.old, "web"))
+            assertThat(sites.replicas(sites.source, "cart") + sites.replicas(sites.source, "web"))
                     .isEqualTo(6);
-            asked.add(new CompletableFuture<>());
-            return asked.get(asked.size() - 1);
+            switchCalls.add(new CompletableFuture<>());
+            return switchCalls.get(switchCalls.size() - 1);
         };
         CompletableFuture<FailoverResult> away =
                 sites.failover(new ControllerProcess(), TwoSites.terms(false)).start();
-        sites.until(() -> !asked.isEmpty());
+        sites.until(() -> !switchCalls.isEmpty());
         sites.time.advance(Duration.ofHours(2));
-        assertThat(sites.replicas(sites.old, "cart"))
+        assertThat(sites.replicas(sites.source, "cart"))
                 .as("however long that takes")
                 .isEqualTo(3);
-        asked.get(0).complete("");
+        switchCalls.get(0).complete("");
 
         assertThat(sites.end(away).outcome()).as(away.join().reason()).isEqualTo(Outcome.DONE);
-        assertThat(sites.replicas(sites.old, "cart")).isZero();
-        assertThat(asked).hasSize(1);
+        assertThat(sites.replicas(sites.source, "cart")).isZero();
+        assertThat(switchCalls).hasSize(1);
     }
 
     @Test
-    void aRunThatIsStoppedInItsHoldSaysWhatRunsWhereAndBackUndoesIt() {
+    void runStoppedInItsHoldReportsReplicasAndCanBeUndone() {
         TwoSites sites = new TwoSites(1, 4).app("cart", 4, 2, "1").settled().watched();
-        sites.requests = moves -> CompletableFuture.completedFuture("");
+        sites.trafficSwitch = moves -> CompletableFuture.completedFuture("");
 
         FailoverResult stopped = stoppedAfterTenMinutes(sites);
 
@@ -173,20 +174,20 @@ class FailoverTest {
                         "shop/cart: 4 pods in gd9-a, 6 pods in nh-a",
                         "The block or command that switches the requests has run, and is not undone. Run the same step"
                                 + " again to finish, or with 'back' to undo it");
-        assertThat(sites.replicas(sites.old, "cart")).isEqualTo(4);
-        assertThat(sites.replicas(sites.fresh, "cart")).isEqualTo(6);
+        assertThat(sites.replicas(sites.source, "cart")).isEqualTo(4);
+        assertThat(sites.replicas(sites.target, "cart")).isEqualTo(6);
         assertThat(sites.run(true).outcome()).isEqualTo(Outcome.DONE);
-        assertThat(sites.replicas(sites.old, "cart")).isEqualTo(4);
-        assertThat(sites.replicas(sites.fresh, "cart")).isEqualTo(2);
+        assertThat(sites.replicas(sites.source, "cart")).isEqualTo(4);
+        assertThat(sites.replicas(sites.target, "cart")).isEqualTo(2);
     }
 
     @Test
-    void aStoppedRunSaysWhetherTheSwitchOfRequestsHasStarted() {
+    void stoppedRunReportsWhetherTheTrafficSwitchStarted() {
         TwoSites during = new TwoSites(1, 4).app("cart", 4, 2, "1").settled();
-        during.requests = moves -> new CompletableFuture<>();
+        during.trafficSwitch = moves -> new CompletableFuture<>();
         TwoSites before = new TwoSites(1, 4).app("cart", 4, 2, "1").settled();
-        before.requests = during.requests;
-        before.fresh.images().set("cart:v1", ImageBehaviour.NORMAL.neverReady());
+        before.trafficSwitch = during.trafficSwitch;
+        before.target.images().set("cart:v1", ImageBehaviour.NORMAL.neverReady());
         TwoSites without = new TwoSites(1, 4).app("cart", 4, 2, "1").settled();
 
         assertThat(stoppedAfterTenMinutes(during).reason()).contains("was started and did not complete");
@@ -205,107 +206,107 @@ class FailoverTest {
     }
 
     @Test
-    void requestsThatDoNotFollowKeepTheOldPods() {
+    void failedTrafficSwitchKeepsTheSourcePods() {
         TwoSites sites = new TwoSites(1, 4).app("cart", 3, 0, "1").settled();
-        sites.requests = moves -> CompletableFuture.completedFuture("exit code 1");
+        sites.trafficSwitch = moves -> CompletableFuture.completedFuture("exit code 1");
 
         FailoverResult refused = sites.run(false);
 
         assertThat(refused.outcome()).isEqualTo(Outcome.FAILED);
         assertThat(refused.reason()).contains("the requests do not follow: exit code 1");
-        assertThat(sites.replicas(sites.old, "cart")).isEqualTo(3);
-        sites.requests = moves -> CompletableFuture.completedFuture("");
+        assertThat(sites.replicas(sites.source, "cart")).isEqualTo(3);
+        sites.trafficSwitch = moves -> CompletableFuture.completedFuture("");
         assertThat(sites.run(false).outcome()).isEqualTo(Outcome.DONE);
-        assertThat(sites.replicas(sites.fresh, "cart")).isEqualTo(3);
+        assertThat(sites.replicas(sites.target, "cart")).isEqualTo(3);
     }
 
     @Test
-    void noRequestFollowsWhereAnAppDoesNotComeUpUnlessTheOthersMayGo() {
+    void unavailableAppBlocksTheTrafficSwitchUnlessPartlyIsSet() {
         TwoSites sites =
                 new TwoSites(1, 4).app("cart", 3, 0, "1").app("web", 3, 0, "1").settled();
-        sites.fresh.images().set("cart:v1", ImageBehaviour.NORMAL.neverReady());
-        List<Integer> followed = new ArrayList<>();
-        sites.requests = moves -> {
-            followed.add(moves.size());
+        sites.target.images().set("cart:v1", ImageBehaviour.NORMAL.neverReady());
+        List<Integer> switchedAppCounts = new ArrayList<>();
+        sites.trafficSwitch = moves -> {
+            switchedAppCounts.add(moves.size());
             return CompletableFuture.completedFuture("");
         };
         assertThat(sites.run(false).reason()).contains("shop/cart has not come up, and 'partly' is not set");
-        assertThat(followed).isEmpty();
-        assertThat(sites.replicas(sites.old, "web")).isEqualTo(3);
+        assertThat(switchedAppCounts).isEmpty();
+        assertThat(sites.replicas(sites.source, "web")).isEqualTo(3);
         FailoverTerms partly =
                 new FailoverTerms(false, true, false, false, Duration.ofSeconds(10), Duration.ofMinutes(30));
         sites.end(sites.failover(new ControllerProcess(), partly).start());
-        assertThat(followed).containsExactly(1);
-        assertThat(sites.replicas(sites.old, "web")).isZero();
+        assertThat(switchedAppCounts).containsExactly(1);
+        assertThat(sites.replicas(sites.source, "web")).isZero();
     }
 
     @Test
-    void podsThatDoNotComeUpThereLeaveThoseHereAlone() {
+    void sourceIsNotScaledDownIfTargetPodsNeverBecomeReady() {
         TwoSites sites =
                 new TwoSites(1, 4).app("cart", 3, 0, "1").app("web", 3, 0, "1").settled();
-        sites.fresh.images().set("cart:v1", ImageBehaviour.NORMAL.neverReady());
+        sites.target.images().set("cart:v1", ImageBehaviour.NORMAL.neverReady());
 
         FailoverResult result = sites.run(false);
 
         assertThat(result.outcome()).isEqualTo(Outcome.FAILED);
         assertThat(result.reason())
                 .contains("1 of 2 apps have moved", "shop/cart from gd9-a: 0 of 3 pods are available in nh-a");
-        assertThat(sites.replicas(sites.old, "cart")).isEqualTo(3);
-        assertThat(sites.replicas(sites.old, "web")).isZero();
+        assertThat(sites.replicas(sites.source, "cart")).isEqualTo(3);
+        assertThat(sites.replicas(sites.source, "web")).isZero();
     }
 
     /** Traffic arrives after the pods, so without a higher minimum the autoscaler would remove them again. */
     @Test
-    void anAutoscalerKeepsThePodsThatCameAndGetsItsOwnMinimumBack() {
+    void autoscalerMinimumIsRaisedByAMoveAndRestoredByAReturn() {
         TwoSites sites = new TwoSites(1, 4).app("cart", 4, 2, "1");
-        TwoSites.autoscaler(sites.fresh, "cart", 2, 10);
+        TwoSites.autoscaler(sites.target, "cart", 2, 10);
         sites.settled().watched();
 
         assertThat(sites.run(false).outcome()).isEqualTo(Outcome.DONE);
         sites.time.advance(Duration.ofHours(1));
-        assertThat(sites.replicas(sites.fresh, "cart")).isEqualTo(6);
+        assertThat(sites.replicas(sites.target, "cart")).isEqualTo(6);
         assertThat(hpa(sites).getSpec().getMinReplicas()).isEqualTo(6);
 
         assertThat(sites.run(true).outcome()).isEqualTo(Outcome.DONE);
         assertThat(hpa(sites).getSpec().getMinReplicas()).isEqualTo(2);
-        assertThat(TwoSites.marks(hpa(sites))).isEmpty();
-        assertThat(sites.fewest).containsEntry("cart", 6);
+        assertThat(TwoSites.failoverLabels(hpa(sites))).isEmpty();
+        assertThat(sites.minAvailable).containsEntry("cart", 6);
     }
 
     private static HorizontalPodAutoscaler hpa(TwoSites sites) {
-        return sites.fresh.server().get(Kind.HPA, TwoSites.NS, "cart");
+        return sites.target.server().get(Kind.HPA, TwoSites.NS, "cart");
     }
 
     @Test
-    void aLaterRunThatWantsTheOppositeTakesOver() {
+    void aLaterOppositeRunTakesOver() {
         TwoSites sites = new TwoSites(1, 4).app("cart", 4, 2, "1").settled().watched();
         CompletableFuture<FailoverResult> away =
                 sites.failover(new ControllerProcess(), TwoSites.terms(false)).start();
-        sites.until(() -> sites.replicas(sites.fresh, "cart") == 6);
+        sites.until(() -> sites.replicas(sites.target, "cart") == 6);
 
         FailoverResult back = sites.run(true);
 
         assertThat(back.outcome()).as(back.reason()).isEqualTo(Outcome.DONE);
         assertThat(sites.end(away).outcome()).isEqualTo(Outcome.ABORTED);
         assertThat(away.join().reason()).startsWith("a later run has taken over shop/cart");
-        assertThat(sites.replicas(sites.old, "cart")).isEqualTo(4);
-        assertThat(sites.replicas(sites.fresh, "cart")).isEqualTo(2);
-        assertThat(sites.fewest).containsEntry("cart", 6);
+        assertThat(sites.replicas(sites.source, "cart")).isEqualTo(4);
+        assertThat(sites.replicas(sites.target, "cart")).isEqualTo(2);
+        assertThat(sites.minAvailable).containsEntry("cart", 6);
     }
 
     @Test
-    void aClusterThatAnswersLateIsWaitedFor() {
+    void moveSucceedsWithASlowTarget() {
         TwoSites sites = new TwoSites(1, 4).app("cart", 4, 2, "1").settled().watched();
-        sites.fresh.port().begin(Fault.always(call -> true, Fault.slow(Duration.ofSeconds(7))));
+        sites.target.port().start(Fault.always(call -> true, Fault.slow(Duration.ofSeconds(7))));
 
         FailoverResult away = sites.run(false);
 
         assertThat(away.outcome()).as(away.reason()).isEqualTo(Outcome.DONE);
-        assertThat(sites.fewest).containsEntry("cart", 6);
+        assertThat(sites.minAvailable).containsEntry("cart", 6);
     }
 
     @Test
-    void appsThatOnlyTheLostClusterRanComeUpByWhatWasNotedOfThem() {
+    void appsOfALostClusterStartWithTheirNotedReplicas() {
         TwoSites sites = new TwoSites(1, 4)
                 .app("cart", 4, 0, "1")
                 .app("web", 3, 2, "1")
@@ -316,18 +317,18 @@ class FailoverTest {
                         new FailoverTerms(false, false, false, true, Duration.ofSeconds(10), Duration.ofMinutes(30)))
                 .start());
         assertThat(noted.outcome()).as(noted.reason()).isEqualTo(Outcome.DONE);
-        assertThat(sites.replicas(sites.fresh, "cart")).isZero();
-        sites.old.port().down();
+        assertThat(sites.replicas(sites.target, "cart")).isZero();
+        sites.source.port().down();
 
         CompletableFuture<FailoverResult> result =
                 sites.failover(new ControllerProcess(), TwoSites.terms(false)).start();
-        sites.until(() -> !sites.asked.isEmpty());
-        sites.asked.get(0).complete("");
+        sites.until(() -> !sites.confirmations.isEmpty());
+        sites.confirmations.get(0).complete("");
 
         assertThat(sites.end(result).outcome()).as(result.join().reason()).isEqualTo(Outcome.OPEN);
-        assertThat(sites.replicas(sites.fresh, "cart")).isEqualTo(4);
-        assertThat(sites.replicas(sites.fresh, "web")).isEqualTo(5);
-        assertThat(sites.replicas(sites.fresh, "idle"))
+        assertThat(sites.replicas(sites.target, "cart")).isEqualTo(4);
+        assertThat(sites.replicas(sites.target, "web")).isEqualTo(5);
+        assertThat(sites.replicas(sites.target, "idle"))
                 .as("it had no pods there")
                 .isEqualTo(2);
     }

@@ -102,7 +102,7 @@ final class RandomFailovers {
             case 11 -> runs.add(sites.hpaPolicy(APP, List.of(cluster), 1 + random.nextInt(4), MAX_REPLICAS));
             case 12 -> sites.scale(cluster, APP, random.nextInt(7));
             case 13 -> resetByGitOps(cluster);
-            default -> disturb(cluster);
+            default -> injectFault(cluster);
         }
     }
 
@@ -173,14 +173,14 @@ final class RandomFailovers {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         patch.putObject("spec").put(field, value);
         if (removesLabels) {
-            TwoSites.marks(sites.server(cluster).get(kind, ThreeSites.NS, APP)).stream()
+            TwoSites.failoverLabels(sites.server(cluster).get(kind, ThreeSites.NS, APP)).stream()
                     .filter(key -> key.contains(".grey-release/"))
                     .forEach(patch.putObject("metadata").putObject("labels")::putNull);
         }
         sites.patch(cluster, kind, APP, patch.toString());
     }
 
-    private void disturb(String cluster) {
+    private void injectFault(String cluster) {
         FaultyCluster port = sites.rig.ports.get(cluster);
         Duration length = Duration.ofSeconds(10 + random.nextInt(240));
         switch (random.nextInt(5)) {
@@ -217,6 +217,6 @@ final class RandomFailovers {
                 sites.run(home, String.join(",", hosts), Map.of("back", true, "partly", true));
             }
         }
-        assertThat(sites.labels()).as(sites::story).isEmpty();
+        assertThat(sites.labels()).as(sites::diagnostics).isEmpty();
     }
 }

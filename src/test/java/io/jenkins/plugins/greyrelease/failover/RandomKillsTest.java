@@ -21,11 +21,11 @@ class RandomKillsTest {
     @Test
     void noAppEverHasFewerPodsThanBefore() {
         for (long seed = 1; seed <= SEEDS; seed++) {
-            story(seed);
+            runSeed(seed);
         }
     }
 
-    private static void story(long seed) {
+    private static void runSeed(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         TwoSites sites = new TwoSites(seed, 3)
                 .app("cart", 3, 2, "1")
@@ -33,47 +33,47 @@ class RandomKillsTest {
                 .settled()
                 .watched();
         for (int i = 0; i < 6; i++) {
-            ControllerProcess life = new ControllerProcess();
+            ControllerProcess process = new ControllerProcess();
             if (random.nextInt(3) > 0) {
-                life.dieAt(Fault.WRITES, 1 + random.nextInt(8), random.nextBoolean() ? Moment.BEFORE : Moment.AFTER);
+                process.dieAt(Fault.WRITES, 1 + random.nextInt(8), random.nextBoolean() ? Moment.BEFORE : Moment.AFTER);
             }
-            Failover run = sites.failover(life, TwoSites.terms(random.nextBoolean()));
+            Failover run = sites.failover(process, TwoSites.terms(random.nextBoolean()));
             run.start();
-            SimulatedCluster troubled = random.nextBoolean() ? sites.old : sites.fresh;
+            SimulatedCluster faulty = random.nextBoolean() ? sites.source : sites.target;
             switch (random.nextInt(5)) {
-                case 0 -> cutOff(sites, troubled, random);
+                case 0 -> cutOff(sites, faulty, random);
                 case 1 ->
-                    troubled.port()
-                            .begin(Fault.always(call -> true, Fault.slow(Duration.ofMillis(random.nextInt(9000)))));
-                case 2 -> troubled.port().begin(Fault.always(Fault.WRITES, new FaultEffect.LoseAnswer()));
+                    faulty.port()
+                            .start(Fault.always(call -> true, Fault.slow(Duration.ofMillis(random.nextInt(9000)))));
+                case 2 -> faulty.port().start(Fault.always(Fault.WRITES, new FaultEffect.LoseAnswer()));
                 default -> {
                     // No fault.
                 }
             }
             sites.time.advance(Duration.ofMillis(random.nextInt(60_000)));
             // Confirm wrongly that the cluster is shut down.
-            sites.asked.forEach(each -> each.complete(""));
+            sites.confirmations.forEach(each -> each.complete(""));
             sites.time.advance(Duration.ofMillis(random.nextInt(60_000)));
             sites.fleet.clusters().forEach(each -> each.port().heal());
             if (random.nextBoolean()) {
-                life.die();
+                process.die();
             }
         }
         boolean back = random.nextBoolean();
         FailoverResult last = sites.run(back);
 
         assertThat(last.outcome()).as("seed " + seed + ": " + last.reason()).isEqualTo(Outcome.DONE);
-        assertThat(sites.replicas(sites.old, "cart")).as("seed " + seed).isEqualTo(back ? 3 : 0);
-        assertThat(sites.replicas(sites.fresh, "cart")).as("seed " + seed).isEqualTo(back ? 2 : 5);
-        assertThat(sites.replicas(sites.fresh, "web")).as("seed " + seed).isEqualTo(back ? 0 : 3);
-        assertThat(sites.fewest)
+        assertThat(sites.replicas(sites.source, "cart")).as("seed " + seed).isEqualTo(back ? 3 : 0);
+        assertThat(sites.replicas(sites.target, "cart")).as("seed " + seed).isEqualTo(back ? 2 : 5);
+        assertThat(sites.replicas(sites.target, "web")).as("seed " + seed).isEqualTo(back ? 0 : 3);
+        assertThat(sites.minAvailable)
                 .as("seed " + seed + "\n" + String.join("\n", sites.log))
                 .isEqualTo(PODS);
         if (back) {
-            assertThat(TwoSites.marks(sites.app(sites.old, "cart")))
+            assertThat(TwoSites.failoverLabels(sites.app(sites.source, "cart")))
                     .as("seed " + seed)
                     .isEmpty();
-            assertThat(TwoSites.marks(sites.app(sites.fresh, "cart")))
+            assertThat(TwoSites.failoverLabels(sites.app(sites.target, "cart")))
                     .as("seed " + seed)
                     .isEmpty();
         }

@@ -48,7 +48,7 @@ class RealFailoverTest {
 
     private final RealClusters real = new RealClusters();
     private final Fleet fleet = real.client().fleet();
-    private final Map<String, Integer> floors = new TreeMap<>();
+    private final Map<String, Integer> minAvailable = new TreeMap<>();
     private final Queue<String> log = new ConcurrentLinkedQueue<>();
     private String east;
     private String west;
@@ -68,7 +68,7 @@ class RealFailoverTest {
     }
 
     @Test
-    void thereAndBackAndThereAgainAndAStandbyWithAnAutoscalerStopsAgain() {
+    void returnAfterRepeatedMovesScalesAnAutoscaledStandbyToZero() {
         create("active", 2, 1, false);
         create("standby", 2, 0, true);
         awaitPods();
@@ -85,7 +85,7 @@ class RealFailoverTest {
     }
 
     @Test
-    void ofTwoOppositeRunsAtOnceOneWins() {
+    void exactlyOneOfTwoConcurrentOppositeRunsSucceeds() {
         create("cart", 2, 2, false);
         awaitPods();
 
@@ -94,7 +94,7 @@ class RealFailoverTest {
         until(() -> there.isDone() && back.isDone());
 
         assertThat(List.of(there.join().outcome(), back.join().outcome()))
-                .as(this::story)
+                .as(this::diagnostics)
                 .containsExactlyInAnyOrder(Outcome.DONE, Outcome.ABORTED);
         assertThat(replicas("cart")).isEqualTo(there.join().outcome() == Outcome.DONE ? List.of(0, 4) : List.of(4, 0));
     }
@@ -129,7 +129,7 @@ class RealFailoverTest {
     }
 
     private void create(String app, int inEast, int inWest, boolean isAutoscaled) {
-        floors.put(app, inEast + inWest);
+        minAvailable.put(app, inEast + inWest);
         Map.of(east, inEast, west, inWest).forEach((name, replicas) -> {
             Deployment deployment = Rig.deployment(app, replicas, "registry.example/" + app + ":1");
             deployment.getMetadata().setNamespace(namespace);
@@ -159,7 +159,7 @@ class RealFailoverTest {
             }
 
             @Override
-            public CompletableFuture<String> areOff(List<String> silent, String question) {
+            public CompletableFuture<String> areOff(List<String> unreachable, String question) {
                 return CompletableFuture.completedFuture("both clusters are up");
             }
         };
@@ -176,12 +176,12 @@ class RealFailoverTest {
     private void succeed(CompletableFuture<FailoverResult> run) {
         until(run::isDone);
         assertThat(run.join().outcome())
-                .as(() -> run.join().reason() + "\n" + story())
+                .as(() -> run.join().reason() + "\n" + diagnostics())
                 .isEqualTo(Outcome.DONE);
     }
 
     private void awaitPods() {
-        real.until("the first pods", () -> available().equals(floors), Duration.ofMinutes(LastResort.MINUTES));
+        real.until("the first pods", () -> available().equals(minAvailable), Duration.ofMinutes(LastResort.MINUTES));
     }
 
     private void until(BooleanSupplier isDone) {
@@ -189,8 +189,8 @@ class RealFailoverTest {
                 "the failovers",
                 () -> {
                     available().forEach((app, pods) -> assertThat(pods)
-                            .as(() -> app + "\n" + story())
-                            .isGreaterThanOrEqualTo(floors.get(app)));
+                            .as(() -> app + "\n" + diagnostics())
+                            .isGreaterThanOrEqualTo(minAvailable.get(app)));
                     real.pass(Duration.ofMillis(250));
                     return isDone.getAsBoolean();
                 },
@@ -227,10 +227,10 @@ class RealFailoverTest {
     private void assertRestored() {
         for (String cluster : List.of(east, west)) {
             assertThat(list(cluster, Kind.DEPLOYMENT))
-                    .flatExtracting(TwoSites::marks)
+                    .flatExtracting(TwoSites::failoverLabels)
                     .isEmpty();
             assertThat(list(cluster, Kind.HPA)).allSatisfy(hpa -> {
-                assertThat(TwoSites.marks(hpa)).isEmpty();
+                assertThat(TwoSites.failoverLabels(hpa)).isEmpty();
                 assertThat(hpa.getSpec().getMinReplicas()).isEqualTo(1);
             });
         }
@@ -241,7 +241,7 @@ class RealFailoverTest {
                 .items();
     }
 
-    private String story() {
+    private String diagnostics() {
         return String.join("\n", log);
     }
 }

@@ -34,34 +34,34 @@ final class StoredFailovers {
     }
 
     public static void main(String[] args) throws IOException {
-        Map<String, Consumer<ThreeSites>> stories = new LinkedHashMap<>();
-        stories.put("moved", sites -> sites.move("east", "west"));
-        stories.put("two sources", sites -> sites.move("east,north", "west"));
-        stories.put("source off", sites -> {
+        Map<String, Consumer<ThreeSites>> scenarios = new LinkedHashMap<>();
+        scenarios.put("moved", sites -> sites.move("east", "west"));
+        scenarios.put("two sources", sites -> sites.move("east,north", "west"));
+        scenarios.put("source off", sites -> {
             sites.rig.ports.get("east").down();
             sites.run("east", "west", Map.of());
         });
-        stories.put("moved on", sites -> {
+        scenarios.put("moved on", sites -> {
             sites.move("east", "west");
             sites.move("west", "north");
         });
-        stories.put("moved there and back", sites -> {
+        scenarios.put("moved there and back", sites -> {
             sites.move("east", "west");
             sites.move("west", "east");
         });
         for (int write : List.of(1, 2, 3)) {
             if (write < 3) {
-                stories.put("move killed after write " + write, sites -> killed(sites, write, Map.of()));
+                scenarios.put("move killed after write " + write, sites -> killed(sites, write, Map.of()));
             }
-            stories.put("return killed after write " + write, sites -> {
+            scenarios.put("return killed after write " + write, sites -> {
                 sites.move("east", "west");
                 killed(sites, write, Map.of("back", true));
             });
         }
         ObjectNode all = JSON.createObjectNode();
-        stories.forEach((name, story) -> {
+        scenarios.forEach((name, scenario) -> {
             ThreeSites sites = sites().started();
-            story.accept(sites);
+            scenario.accept(sites);
             all.set(name, patches(sites));
         });
         JSON.writerWithDefaultPrettyPrinter().writeValue(Path.of(args[0]).toFile(), all);

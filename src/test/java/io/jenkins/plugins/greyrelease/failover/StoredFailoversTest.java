@@ -16,10 +16,10 @@ class StoredFailoversTest {
 
     private static final String APP = StoredFailovers.APP;
 
-    private static ThreeSites stored(String story) throws IOException {
+    private static ThreeSites stored(String scenario) throws IOException {
         JsonNode patches = new ObjectMapper()
                 .readTree(Path.of("src/test/resources/stored/failovers.json").toFile())
-                .required(story);
+                .required(scenario);
         ThreeSites sites = StoredFailovers.sites();
         sites.patch("west", Kind.HPA, APP, patches.required("hpa").toString());
         ThreeSites.CLUSTERS.forEach(cluster -> sites.patch(
@@ -48,8 +48,8 @@ class StoredFailoversTest {
             return killed after write 2 | east<west
             return killed after write 3 | east<west
             """)
-    void theClustersEndAsTheyWereBeforeTheFailover(String story, String commands) throws IOException {
-        ThreeSites sites = stored(story);
+    void theClustersEndAsTheyWereBeforeTheFailover(String scenario, String commands) throws IOException {
+        ThreeSites sites = stored(scenario);
 
         for (String command : commands.split(" ")) {
             String[] clusters = command.split("[<>]");
@@ -63,7 +63,7 @@ class StoredFailoversTest {
         sites.load("west", APP, 10);
         sites.advance(Duration.ofMinutes(10));
 
-        assertThat(sites.replicas(APP)).as(sites::story).containsExactly(4, 2, 1);
+        assertThat(sites.replicas(APP)).as(sites::diagnostics).containsExactly(4, 2, 1);
         assertThat(sites.minimum("west", APP)).isEqualTo(2);
         assertThat(sites.labels()).isEmpty();
     }

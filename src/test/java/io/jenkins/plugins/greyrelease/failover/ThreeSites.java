@@ -167,7 +167,7 @@ public final class ThreeSites {
                 .map(member -> {
                     FaultyCluster restricted =
                             new FaultyCluster(member.cluster(), rig.time, new SplittableRandom(seed));
-                    restricted.begin(Fault.always(call -> call.kind().equals(Kind.LEASE), Fault.forbidden()));
+                    restricted.start(Fault.always(call -> call.kind().equals(Kind.LEASE), Fault.forbidden()));
                     return new FleetMember(member.spec(), restricted);
                 })
                 .toList());
@@ -188,20 +188,22 @@ public final class ThreeSites {
 
     /** Moves all apps, and expects success. Names of clusters are separated by commas. */
     public void move(String from, String to) {
-        assertThat(run(from, to, Map.of()).status()).as(this::story).isEqualTo(Status.SUCCESS);
+        assertThat(run(from, to, Map.of()).status()).as(this::diagnostics).isEqualTo(Status.SUCCESS);
     }
 
     /** Returns all apps, and expects success. */
     public void back(String from, String to) {
-        assertThat(run(from, to, Map.of("back", true)).status()).as(this::story).isEqualTo(Status.SUCCESS);
+        assertThat(run(from, to, Map.of("back", true)).status())
+                .as(this::diagnostics)
+                .isEqualTo(Status.SUCCESS);
     }
 
     public void until(BooleanSupplier isDone) {
         boolean isReached = rig.time.runUntil(
                 () -> isDone.getAsBoolean() || rig.invariants.violations().count() > 0,
                 rig.time.elapsed().plus(Duration.ofHours(2)));
-        assertThat(rig.invariants.violations().found()).as(this::story).isEmpty();
-        assertThat(isReached).as(this::story).isTrue();
+        assertThat(rig.invariants.violations().found()).as(this::diagnostics).isEmpty();
+        assertThat(isReached).as(this::diagnostics).isTrue();
     }
 
     void advance(Duration duration) {
@@ -211,7 +213,7 @@ public final class ThreeSites {
     }
 
     /** The seed, the log and the state of the clusters, for a failed assertion. */
-    String story() {
+    String diagnostics() {
         StringBuilder text = new StringBuilder("seed " + seed + "\n" + String.join("\n", log));
         rig.servers.forEach((cluster, server) -> server.list(Kind.DEPLOYMENT, NS, null)
                 .forEach(app -> text.append("\n" + cluster + " " + app.getSpec().getReplicas() + " "
@@ -257,7 +259,7 @@ public final class ThreeSites {
                 .flatMap(cluster -> Stream.<HasMetadata>concat(
                                 server(cluster).list(Kind.DEPLOYMENT, NS, null).stream(),
                                 server(cluster).list(Kind.HPA, NS, null).stream())
-                        .flatMap(object -> TwoSites.marks(object).stream()
+                        .flatMap(object -> TwoSites.failoverLabels(object).stream()
                                 .filter(key -> !key.startsWith("noted."))
                                 .map(key -> cluster + " " + object.getKind() + " " + key)))
                 .toList();

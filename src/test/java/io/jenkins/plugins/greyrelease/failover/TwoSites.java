@@ -43,8 +43,8 @@ final class TwoSites {
     final VirtualTime time = new VirtualTime();
     private final Ids ids;
     final SimulatedFleet fleet;
-    final SimulatedCluster old;
-    final SimulatedCluster fresh;
+    final SimulatedCluster source;
+    final SimulatedCluster target;
 
     /** @param nodes the number of nodes in each cluster, with 16 cores each */
     TwoSites(long seed, int nodes) {
@@ -52,8 +52,8 @@ final class TwoSites {
         ClusterSpec.Simulate machines = new ClusterSpec.Simulate(nodes, 1, "16", "64Gi");
         fleet = new SimulatedFleet(
                 List.of(spec("gd9-a", machines), spec("nh-a", machines)), time, new SplittableRandom(seed));
-        old = fleet.cluster("gd9-a");
-        fresh = fleet.cluster("nh-a");
+        source = fleet.cluster("gd9-a");
+        target = fleet.cluster("nh-a");
     }
 
     private static ClusterSpec spec(String name, ClusterSpec.Simulate machines) {
@@ -62,14 +62,14 @@ final class TwoSites {
     }
 
     /** Creates the app in both clusters, with a Service. */
-    TwoSites app(String name, int oldPods, int freshPods, String cpu) {
-        return app(name, oldPods, freshPods, cpu, same -> same);
+    TwoSites app(String name, int sourcePods, int targetPods, String cpu) {
+        return app(name, sourcePods, targetPods, cpu, same -> same);
     }
 
     /** @param change applied to both Deployments */
-    TwoSites app(String name, int oldPods, int freshPods, String cpu, UnaryOperator<DeploymentBuilder> change) {
-        create(old, name, oldPods, cpu, change);
-        create(fresh, name, freshPods, cpu, change);
+    TwoSites app(String name, int sourcePods, int targetPods, String cpu, UnaryOperator<DeploymentBuilder> change) {
+        create(source, name, sourcePods, cpu, change);
+        create(target, name, targetPods, cpu, change);
         return this;
     }
 
@@ -106,7 +106,7 @@ final class TwoSites {
     }
 
     /** Makes the app depend on a ServiceAccount, a pull Secret, a ConfigMap and a PersistentVolumeClaim. */
-    static DeploymentBuilder needy(DeploymentBuilder app) {
+    static DeploymentBuilder withDependencies(DeploymentBuilder app) {
         return app.editSpec()
                 .editTemplate()
                 .editSpec()
@@ -152,15 +152,15 @@ final class TwoSites {
     /** Waits until all pods are running. */
     TwoSites settled() {
         assertThat(fleet.settle(time, Duration.ofMinutes(30)))
-                .as(() -> old.unsettled() + " " + fresh.unsettled())
+                .as(() -> source.unsettled() + " " + target.unsettled())
                 .isTrue();
         return this;
     }
 
     /** The scope that moves all apps from gd9-a to nh-a. */
-    FailoverScope scope(ControllerProcess life) {
+    FailoverScope scope(ControllerProcess process) {
         Fleet seen = new Fleet(fleet.clusters().stream()
-                .map(each -> new FleetMember(each.member().spec(), life.cluster(each.port())))
+                .map(each -> new FleetMember(each.member().spec(), process.cluster(each.port())))
                 .toList());
         return new FailoverScope(
                 List.of(seen.member("gd9-a").orElseThrow()),
@@ -194,14 +194,14 @@ final class TwoSites {
 
     private final Map<String, Integer> serving = new TreeMap<>();
     /** The minimum number of available pods that each app has had in both clusters together, since {@link #watched}. */
-    final Map<String, Integer> fewest = new TreeMap<>();
+    final Map<String, Integer> minAvailable = new TreeMap<>();
 
     /** Starts counting the apps' available pods at every change. */
     TwoSites watched() {
         for (SimulatedCluster cluster : fleet.clusters()) {
             cluster.server().list(Kind.POD, NS, null).forEach(pod -> count(null, pod));
         }
-        fewest.putAll(serving);
+        minAvailable.putAll(serving);
         for (SimulatedCluster cluster : fleet.clusters()) {
             cluster.server().observe(change -> {
                 if (change.object() instanceof Pod) {
@@ -218,7 +218,7 @@ final class TwoSites {
             String app =
                     (after == null ? before : after).getMetadata().getLabels().get("app");
             int now = serving.merge(app, more, Integer::sum);
-            fewest.merge(app, now, Math::min);
+            minAvailable.merge(app, now, Math::min);
         }
     }
 
@@ -234,14 +234,14 @@ final class TwoSites {
     /** The log lines of all runs. */
     final List<String> log = new ArrayList<>();
     /** The prompts to confirm that clusters are shut down; a test completes them with its reply. */
-    final List<CompletableFuture<String>> asked = new ArrayList<>();
+    final List<CompletableFuture<String>> confirmations = new ArrayList<>();
 
     /** The traffic switch; null if there is none. */
-    Function<List<FailoverPlan.Move>, CompletableFuture<String>> requests;
+    Function<List<FailoverPlan.Move>, CompletableFuture<String>> trafficSwitch;
 
     /** Creates a failover that dies with the given process. */
-    Failover failover(ControllerProcess life, FailoverTerms terms) {
-        return new Failover(scope(life), terms, Registries.NONE, life.scheduler(time), ids, new FailoverHooks() {
+    Failover failover(ControllerProcess process, FailoverTerms terms) {
+        return new Failover(scope(process), terms, Registries.NONE, process.scheduler(time), ids, new FailoverHooks() {
             @Override
             public String by() {
                 return "ann";
@@ -254,19 +254,19 @@ final class TwoSites {
 
             @Override
             public boolean switchesRequests() {
-                return requests != null;
+                return trafficSwitch != null;
             }
 
             @Override
             public CompletableFuture<String> switchRequests(List<FailoverPlan.Move> moves) {
-                return requests.apply(moves);
+                return trafficSwitch.apply(moves);
             }
 
             @Override
-            public CompletableFuture<String> areOff(List<String> silent, String question) {
+            public CompletableFuture<String> areOff(List<String> unreachable, String question) {
                 log.add(question);
-                asked.add(new CompletableFuture<>());
-                return asked.get(asked.size() - 1);
+                confirmations.add(new CompletableFuture<>());
+                return confirmations.get(confirmations.size() - 1);
             }
         });
     }
@@ -289,7 +289,7 @@ final class TwoSites {
     }
 
     /** The failover labels on a Deployment or an autoscaler. */
-    static List<String> marks(HasMetadata object) {
+    static List<String> failoverLabels(HasMetadata object) {
         return object.getMetadata().getLabels() == null
                 ? List.of()
                 : object.getMetadata().getLabels().keySet().stream()

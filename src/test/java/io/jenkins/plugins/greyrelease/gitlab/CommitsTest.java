@@ -39,12 +39,12 @@ class CommitsTest {
     /** The links, serialized as Jenkins stores them. */
     private final Map<String, String> disk = new LinkedHashMap<>();
 
-    private ControllerProcess life = new ControllerProcess();
+    private ControllerProcess controller = new ControllerProcess();
     private Commits commits = process();
     private int number;
 
     private Commits process() {
-        Scheduler scheduler = life.scheduler(time);
+        Scheduler scheduler = controller.scheduler(time);
         RetryingClient client = new RetryingClient(
                 new FakeNetwork(scheduler).with(URL, server::handle), scheduler, "a"::repeat, RetryPolicy.USUAL);
         GitLab gitlab = new GitLab(URL + "/", () -> new ServiceLogin.Basic("robot", "glpat-1"), client);
@@ -85,11 +85,11 @@ class CommitsTest {
     }
 
     private void link(String project, String commit, String... apps) {
-        commits.link(CommitLink.begin(RUN, "https://jenkins.example/12/", project, commit, List.of(apps)));
+        commits.link(CommitLink.start(RUN, "https://jenkins.example/12/", project, commit, List.of(apps)));
     }
 
-    private void hear(Kind kind, String outcome, Notice.Subject subject, String... clusters) {
-        commits.hear(new Notice(
+    private void publish(Kind kind, String outcome, Notice.Subject subject, String... clusters) {
+        commits.onNotice(new Notice(
                 "id" + ++number,
                 time.now(),
                 kind,
@@ -103,14 +103,14 @@ class CommitsTest {
     }
 
     private void hear(Kind kind, String... clusters) {
-        hear(kind, "", app("cart"), clusters);
+        publish(kind, "", app("cart"), clusters);
     }
 
     private static Notice.Subject app(String name) {
         return new Notice.Subject("r1", name, "shop", "harbor.example/" + name + ":2.0");
     }
 
-    private void later() {
+    private void advanceAMinute() {
         time.advance(Duration.ofMinutes(1));
     }
 
@@ -122,7 +122,7 @@ class CommitsTest {
         hear(Kind.STARTED);
         hear(Kind.CLUSTER_STARTED, "gd9-a");
         hear(Kind.BATCH_DONE, "gd9-a");
-        later();
+        advanceAMinute();
         assertThat(cart.statuses()).isEqualTo(Map.of("grey-release/shop/cart", "running"));
         assertThat(cart.deployments()).containsExactly("shop/cart/gd9-a running");
         assertThat(cart.runsIn(request)).isEmpty();
@@ -137,12 +137,12 @@ class CommitsTest {
 
         hear(Kind.CLUSTER_DONE, "gd9-a");
         hear(Kind.CLUSTER_STARTED, "nh-a");
-        later();
+        advanceAMinute();
         assertThat(cart.runsIn(request)).containsExactly("shop/cart/gd9-a");
         hear(Kind.CLUSTER_DONE, "nh-a");
-        hear(Kind.ENDED, "released", app("cart"), "gd9-a", "nh-a");
+        publish(Kind.ENDED, "released", app("cart"), "gd9-a", "nh-a");
         commits.ended(RUN, true, "SUCCESS");
-        later();
+        advanceAMinute();
         assertThat(cart.runsIn(request)).containsExactly("shop/cart/gd9-a", "shop/cart/nh-a");
         assertThat(cart.statuses()).containsValue("success");
         assertThat(cart.notes(request))
@@ -155,46 +155,46 @@ class CommitsTest {
 
     @ParameterizedTest
     @CsvSource({"merged, feature, main", "opened, feature, main"})
-    void theBranchIsTheOneByWhichGitLabFindsTheMergeRequest(String state, String source, String target) {
+    void deploymentUsesTheBranchThatLinksItToTheMergeRequest(String state, String source, String target) {
         long request = cart.request(COMMIT, source, target, state);
         long closed = cart.request(COMMIT, "another", target, "closed");
         link("shop/cart", COMMIT);
-        hear(Kind.ENDED, "released", app("cart"), "gd9-a");
-        later();
+        publish(Kind.ENDED, "released", app("cart"), "gd9-a");
+        advanceAMinute();
         assertThat(cart.runsIn(request)).containsExactly("shop/cart/gd9-a");
         assertThat(cart.notes(closed)).isEmpty();
     }
 
     @Test
-    void aReleaseThatRollsBackRunsNowhere() {
+    void rolledBackReleaseIsReportedAsFailedEverywhere() {
         long request = cart.request(COMMIT, "feature", "main", "opened");
         link("shop/cart", COMMIT);
         hear(Kind.CLUSTER_DONE, "gd9-a");
         hear(Kind.CLUSTER_STARTED, "nh-a");
-        later();
+        advanceAMinute();
         hear(Kind.FAILED, "nh-a");
         hear(Kind.ROLLING_BACK);
-        later();
+        advanceAMinute();
         assertThat(cart.notes(request).get(0)).contains("`nh-a` | `what the log says \\| @all`");
         hear(Kind.ROLLED_BACK, "nh-a");
         hear(Kind.ROLLED_BACK, "gd9-a");
-        hear(Kind.ENDED, "rolled-back", app("cart"), "gd9-a", "nh-a");
-        later();
+        publish(Kind.ENDED, "rolled-back", app("cart"), "gd9-a", "nh-a");
+        advanceAMinute();
         assertThat(cart.runsIn(request)).isEmpty();
         assertThat(cart.deployments()).containsExactly("shop/cart/gd9-a failed", "shop/cart/nh-a failed");
         assertThat(cart.statuses()).containsValue("failed");
     }
 
     @Test
-    void whereARunGoesBackToAnEarlierVersionTheCommitRunsNoLonger() {
+    void rollbackToAnEarlierVersionRemovesTheCommitsEnvironment() {
         long request = cart.request(COMMIT, "feature", "main", "opened");
         link("shop/cart", COMMIT);
-        hear(Kind.ENDED, "released", app("cart"), "gd9-a", "nh-a");
-        later();
+        publish(Kind.ENDED, "released", app("cart"), "gd9-a", "nh-a");
+        advanceAMinute();
         Notice.Subject earlier = new Notice.Subject("r2", "cart", "shop", "harbor.example/cart:1.0", true);
-        hear(Kind.STARTED, "", earlier);
-        hear(Kind.CLUSTER_DONE, "", earlier, "gd9-a");
-        later();
+        publish(Kind.STARTED, "", earlier);
+        publish(Kind.CLUSTER_DONE, "", earlier, "gd9-a");
+        advanceAMinute();
         assertThat(cart.runsIn(request)).containsExactly("shop/cart/nh-a");
         assertThat(cart.notes(request).get(0)).contains("cart:2.0", "runs an earlier version again");
     }
@@ -204,34 +204,34 @@ class CommitsTest {
     void severalReleasesOfARunAreOneReport() {
         cart.branch("main", COMMIT);
         link("shop/cart", "main");
-        hear(Kind.ENDED, "released", app("cart"), "gd9-a");
-        later();
+        publish(Kind.ENDED, "released", app("cart"), "gd9-a");
+        advanceAMinute();
         hear(Kind.STARTED);
         hear(Kind.CLUSTER_STARTED, "gd9-a");
         hear(Kind.CLUSTER_STARTED, "nh-a");
-        later();
-        hear(Kind.ENDED, "released", app("cart"), "gd9-a", "nh-a");
-        later();
+        advanceAMinute();
+        publish(Kind.ENDED, "released", app("cart"), "gd9-a", "nh-a");
+        advanceAMinute();
         assertThat(cart.deployments())
                 .containsExactly("shop/cart/gd9-a success", "shop/cart/gd9-a success", "shop/cart/nh-a success");
         assertThat(log).isEmpty();
     }
 
     @Test
-    void eachProjectHearsOfItsOwnApps() {
+    void eachProjectGetsOnlyItsOwnApps() {
         StandInProject web = server.project("web/front").branch("main", COMMIT);
         cart.branch("main", COMMIT);
         link("shop/cart", "main", "cart");
         link("web/front", "main", "front");
-        hear(Kind.ENDED, "released", app("cart"), "gd9-a");
-        hear(Kind.ENDED, "released", app("front"), "gd9-a");
-        later();
+        publish(Kind.ENDED, "released", app("cart"), "gd9-a");
+        publish(Kind.ENDED, "released", app("front"), "gd9-a");
+        advanceAMinute();
         assertThat(cart.deployments()).containsExactly("shop/cart/gd9-a success");
         assertThat(web.deployments()).containsExactly("shop/front/gd9-a success");
     }
 
     @Test
-    void aGitLabThatIsDownIsToldLaterWhatIsTrueByThenAndThatIsSaidOnce() {
+    void afterAnOutageGitLabGetsOnlyTheLatestState() {
         long request = cart.request(COMMIT, "feature", "main", "opened");
         link("shop/cart", COMMIT);
         server.down(true);
@@ -239,8 +239,8 @@ class CommitsTest {
         time.advance(Duration.ofMinutes(10));
         hear(Kind.CLUSTER_DONE, "gd9-a");
         time.advance(Duration.ofMillis(1));
-        life.die();
-        life = new ControllerProcess();
+        controller.die();
+        controller = new ControllerProcess();
         commits = process();
         commits.resume(run -> Optional.of(true));
         time.advance(Duration.ofMinutes(10));
@@ -259,9 +259,9 @@ class CommitsTest {
     }
 
     @Test
-    void aProjectThatTheAccountDoesNotSeeIsGivenUpAnHourAfterTheRun() {
+    void reportToAnInvisibleProjectIsAbandonedAfterTheRun() {
         link("shop/secret", "main");
-        hear(Kind.ENDED, "released", app("cart"), "gd9-a");
+        publish(Kind.ENDED, "released", app("cart"), "gd9-a");
         commits.ended(RUN, true, "SUCCESS");
         time.advance(Duration.ofHours(2));
         assertThat(log)
@@ -274,7 +274,7 @@ class CommitsTest {
 
     /** Each project access token has an account of its own. */
     @Test
-    void aCommentThatAnotherAccountHasWrittenStays() {
+    void commentOfAnotherAccountIsNotChanged() {
         long request = cart.request(COMMIT, "feature", "main", "opened");
         String before = "<!-- grey-release: shop/release -->\nwritten with a token that has expired";
         cart.note(request, before);
@@ -283,22 +283,22 @@ class CommitsTest {
         }
         link("shop/cart", COMMIT);
         hear(Kind.CLUSTER_STARTED, "gd9-a");
-        later();
+        advanceAMinute();
         hear(Kind.CLUSTER_DONE, "gd9-a");
-        later();
+        advanceAMinute();
         assertThat(cart.notes(request)).hasSize(132).first().isEqualTo(before);
         assertThat(cart.notes(request)).last().asString().contains("runs it");
         assertThat(log).isEmpty();
     }
 
     @Test
-    void theNextRunOfAJobOrOfTheCommandChangesTheSameComment() {
+    void runsOfAJobOrOfTheCommandShareTheirCommentKey() {
         assertThat(job("shop/release#12")).isEqualTo("shop/release").isEqualTo(job("shop/release#13"));
         assertThat(job("grey v58g0ziz")).isEqualTo("grey");
     }
 
     private static String job(String run) {
-        return CommitLink.begin(run, "", "shop/cart", "main", List.of()).job();
+        return CommitLink.start(run, "", "shop/cart", "main", List.of()).job();
     }
 
     @ParameterizedTest
@@ -311,7 +311,7 @@ class CommitsTest {
         "https://u:p@corp.example/gitlab/shop/cart.git, shop/cart",
         "cart.git, ''",
     })
-    void theProjectIsThatOfTheRemoteRepository(String remote, String project) {
+    void projectIsDerivedFromTheRemoteUrl(String remote, String project) {
         String url = remote.contains("/gitlab/") ? "https://corp.example/gitlab" : URL;
         assertThat(new GitLab(url, ServiceLogin.Anonymous::new, null).project(remote))
                 .isEqualTo(Optional.of(project).filter(path -> !path.isEmpty()));

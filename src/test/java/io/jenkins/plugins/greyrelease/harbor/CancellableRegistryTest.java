@@ -15,20 +15,20 @@ import org.junit.jupiter.api.Test;
 
 class CancellableRegistryTest {
     private final VirtualTime time = new VirtualTime();
-    private Optional<String> why = Optional.empty();
+    private Optional<String> reason = Optional.empty();
 
     @Test
-    void anUploadThatWaitsForItsTurnEndsWhenItIsHalted() {
+    void queuedUploadFailsWhenCancelled() {
         Registry busy = (Registry) Proxy.newProxyInstance(
                 getClass().getClassLoader(),
                 new Class<?>[] {Registry.class},
                 (registry, method, arguments) -> new CompletableFuture<Void>());
-        CompletableFuture<Void> upload = new CancellableRegistry(busy, () -> why, time)
+        CompletableFuture<Void> upload = new CancellableRegistry(busy, () -> reason, time)
                 .upload("shop/cart", Descriptor.of("", Digest.sha256(new byte[1]), 1), null, sent -> {});
         time.advance(Duration.ofHours(1));
         assertThat(upload).isNotDone();
 
-        why = Optional.of("stopped by ann");
+        reason = Optional.of("stopped by ann");
         time.advance(Duration.ofSeconds(1));
         assertThatThrownBy(upload::join).hasMessageContaining("stopped by ann");
     }

@@ -10,53 +10,53 @@ import org.junit.jupiter.api.Test;
 class HarborPolicyTest {
 
     @Test
-    void bringsWhatItsNameFilterMatches() {
-        assertThat(policy(new Filter("name", "shop/**", false)).brings("shop/web/cart", List.of()))
+    void replicatesRepositoriesThatMatchTheNameFilter() {
+        assertThat(policy(new Filter("name", "shop/**", false)).replicates("shop/web/cart", List.of()))
                 .isTrue();
-        assertThat(policy(new Filter("name", "shop/*", false)).brings("shop/web/cart", List.of()))
+        assertThat(policy(new Filter("name", "shop/*", false)).replicates("shop/web/cart", List.of()))
                 .isFalse();
-        assertThat(policy(new Filter("name", "{shop,base}/cart", false)).brings("base/cart", List.of()))
+        assertThat(policy(new Filter("name", "{shop,base}/cart", false)).replicates("base/cart", List.of()))
                 .isTrue();
-        assertThat(policy(new Filter("name", "[", false)).brings("shop/cart", List.of()))
+        assertThat(policy(new Filter("name", "[", false)).replicates("shop/cart", List.of()))
                 .as("a pattern that cannot be read")
                 .isFalse();
-        assertThat(policy().brings("shop/cart", List.of())).isTrue();
+        assertThat(policy().replicates("shop/cart", List.of())).isTrue();
     }
 
     @Test
-    void bringsAnImageWithoutTagsOnlyPastAPatternThatMatchesNothing() {
-        assertThat(policy(new Filter("tag", "**", false)).brings("shop/cart", List.of()))
+    void untaggedImageNeedsATagFilterThatMatchesTheEmptyString() {
+        assertThat(policy(new Filter("tag", "**", false)).replicates("shop/cart", List.of()))
                 .isTrue();
-        assertThat(policy(new Filter("tag", "1.*", false)).brings("shop/cart", List.of()))
+        assertThat(policy(new Filter("tag", "1.*", false)).replicates("shop/cart", List.of()))
                 .isFalse();
-        assertThat(policy(new Filter("tag", "1.*", false)).brings("shop/cart", List.of("latest", "1.4")))
+        assertThat(policy(new Filter("tag", "1.*", false)).replicates("shop/cart", List.of("latest", "1.4")))
                 .isTrue();
-        assertThat(policy(new Filter("tag", "*-rc", true)).brings("shop/cart", List.of("1-rc")))
+        assertThat(policy(new Filter("tag", "*-rc", true)).replicates("shop/cart", List.of("1-rc")))
                 .isFalse();
     }
 
     @Test
-    void doesNotCountWhereLabelsDecideOrItIsOff() {
-        assertThat(policy(new Filter("label", "[released]", false)).brings("shop/cart", List.of()))
+    void disabledOrLabelFilteredPolicyNeverMatches() {
+        assertThat(policy(new Filter("label", "[released]", false)).replicates("shop/cart", List.of()))
                 .isFalse();
         HarborPolicy off =
                 new HarborPolicy(1, "off", false, Optional.empty(), Optional.of("https://x"), "", -1, List.of());
-        assertThat(off.brings("shop/cart", List.of())).isFalse();
+        assertThat(off.replicates("shop/cart", List.of())).isFalse();
     }
 
     @Test
-    void knowsWhereAnotherNamespacePutsARepository() {
+    void destinationNamespaceChangesTheRepositoryPath() {
         assertThat(at("prod", 1).target("team/shop/cart")).isEqualTo("prod/shop/cart");
         assertThat(at("prod", -1).target("team/shop/cart")).isEqualTo("prod/cart");
         assertThat(at("prod", 0).target("team/cart")).isEqualTo("prod/team/cart");
-        assertThat(at("shop", -1).brings("shop/cart", List.of())).isTrue();
-        assertThat(at("prod", -1).brings("shop/cart", List.of()))
+        assertThat(at("shop", -1).replicates("shop/cart", List.of())).isTrue();
+        assertThat(at("prod", -1).replicates("shop/cart", List.of()))
                 .as("it would be at another path")
                 .isFalse();
     }
 
     @Test
-    void knowsAnAddressHoweverItIsWritten() {
+    void urlsAreNormalizedBeforeComparison() {
         HarborPolicy policy = new HarborPolicy(
                 1, "p", true, Optional.empty(), Optional.of("HTTPS://Gd9.Example:443/"), "", -1, List.of());
 

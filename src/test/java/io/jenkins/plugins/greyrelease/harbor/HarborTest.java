@@ -24,15 +24,15 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class HarborTest {
-    private final Two two = new Two();
+    private final Two harbors = new Two();
 
     @Test
     void readsAllPagesOfPolicies() {
         for (int i = 0; i < 205; i++) {
-            two.test.replicate(ReplicationPolicy.push("to gd9 " + i, two.gd9, "shop/**"));
+            harbors.test.replicate(ReplicationPolicy.push("to gd9 " + i, harbors.gd9, "shop/**"));
         }
 
-        List<HarborPolicy> policies = two.await(two.from.policies());
+        List<HarborPolicy> policies = harbors.await(harbors.from.policies());
 
         assertThat(policies).hasSize(205);
         assertThat(policies.get(204).name()).isEqualTo("to gd9 204");
@@ -41,67 +41,67 @@ class HarborTest {
     }
 
     @Test
-    void triesAgainWhileHarborIsBusy() {
-        two.test.replicate(ReplicationPolicy.push("to gd9", two.gd9, "shop/**"));
-        two.test.faults().refuse(2, 503, Optional.empty()).refuse(1, 429, Optional.of(Duration.ofSeconds(40)));
+    void retriesWhileHarborIsBusy() {
+        harbors.test.replicate(ReplicationPolicy.push("to gd9", harbors.gd9, "shop/**"));
+        harbors.test.faults().refuse(2, 503, Optional.empty()).refuse(1, 429, Optional.of(Duration.ofSeconds(40)));
 
-        assertThat(two.await(two.from.policies())).hasSize(1);
-        assertThat(two.time.elapsed()).isGreaterThan(Duration.ofSeconds(40));
+        assertThat(harbors.await(harbors.from.policies())).hasSize(1);
+        assertThat(harbors.time.elapsed()).isGreaterThan(Duration.ofSeconds(40));
     }
 
     @Test
-    void saysWhoMayNotDoWhatAndNeverTheSecret() {
-        two.test.with(RegistryAccount.reader("robot$reader", "hidden"));
-        Harbor reader = two.harbor(two.test, "robot$reader", "hidden");
+    void permissionErrorNamesTheActionButNotTheSecret() {
+        harbors.test.with(RegistryAccount.reader("robot$reader", "hidden"));
+        Harbor reader = harbors.harbor(harbors.test, "robot$reader", "hidden");
 
-        assertThatThrownBy(() -> two.await(reader.policies()))
+        assertThatThrownBy(() -> harbors.await(reader.policies()))
                 .hasCauseInstanceOf(HttpFailure.class)
                 .hasMessageContaining("registry test: list replication policies: 403 FORBIDDEN forbidden")
                 .hasMessageNotContaining("hidden");
     }
 
     @Test
-    void saysThatAnAnswerIsNotHarbors() {
-        two.test.faults().refuse(1, 200, Optional.empty());
+    void reportsAResponseThatIsNotFromHarbor() {
+        harbors.test.faults().refuse(1, 200, Optional.empty());
 
-        assertThatThrownBy(() -> two.await(two.from.policies()))
+        assertThatThrownBy(() -> harbors.await(harbors.from.policies()))
                 .hasMessageContaining("registry test")
                 .hasMessageContaining("is this a Harbor");
     }
 
     @Test
-    void looksAtAScanOfARepositoryWithManyParts() {
-        String digest = two.image.digest();
-        two.test.scans().finds(digest, "High");
+    void readsTheScanOfANestedRepository() {
+        String digest = harbors.image.digest();
+        harbors.test.scans().finds(digest, "High");
 
-        Optional<Scan> before = two.await(two.from.scan(Two.REPOSITORY, digest));
-        two.await(two.from.beginScan(Two.REPOSITORY, digest));
-        two.await(two.from.beginScan(Two.REPOSITORY, digest));
-        two.time.advance(Duration.ofSeconds(6));
-        Optional<Scan> meanwhile = two.await(two.from.scan(Two.REPOSITORY, digest));
-        two.time.advance(Duration.ofMinutes(1));
+        Optional<Scan> before = harbors.await(harbors.from.scan(Two.REPOSITORY, digest));
+        harbors.await(harbors.from.startScan(Two.REPOSITORY, digest));
+        harbors.await(harbors.from.startScan(Two.REPOSITORY, digest));
+        harbors.time.advance(Duration.ofSeconds(6));
+        Optional<Scan> meanwhile = harbors.await(harbors.from.scan(Two.REPOSITORY, digest));
+        harbors.time.advance(Duration.ofMinutes(1));
 
         assertThat(before).isEmpty();
         assertThat(meanwhile.map(Scan::status)).contains("Running");
-        assertThat(two.await(two.from.scan(Two.REPOSITORY, digest)))
+        assertThat(harbors.await(harbors.from.scan(Two.REPOSITORY, digest)))
                 .contains(new Scan("Success", 100, Optional.of(Severity.HIGH), Map.of("High", 1)));
     }
 
     @Test
-    void speaksToAServerOverARealConnection() throws Exception {
+    void worksOverARealConnection() throws Exception {
         try (LiveScheduler live = new LiveScheduler(1, failure -> {});
                 ServedRegistries served = new ServedRegistries(new SimulatedNetwork(live))) {
             StandInRegistry local = served.add("local").with(RegistryAccount.robot("robot$r", "s3cret"));
-            local.put(Two.REPOSITORY, "1.0", two.image);
-            local.replicate(ReplicationPolicy.pull("from test", two.test, "shop/**"));
+            local.put(Two.REPOSITORY, "1.0", harbors.image);
+            local.replicate(ReplicationPolicy.pull("from test", harbors.test, "shop/**"));
             RetryingClient client = new RetryingClient(HttpClient.newHttpClient(), live, Two.IDS, RetryPolicy.USUAL);
             Harbor harbor = new Harbor(
                     "local", URI.create(local.url()), () -> new ServiceLogin.Basic("robot$r", "s3cret"), client);
 
             List<HarborPolicy> policies = harbor.policies().get(LastResort.MINUTES, TimeUnit.MINUTES);
-            harbor.beginScan(Two.REPOSITORY, two.image.digest()).get(LastResort.MINUTES, TimeUnit.MINUTES);
+            harbor.startScan(Two.REPOSITORY, harbors.image.digest()).get(LastResort.MINUTES, TimeUnit.MINUTES);
             Optional<Scan> scan =
-                    harbor.scan(Two.REPOSITORY, two.image.digest()).get(LastResort.MINUTES, TimeUnit.MINUTES);
+                    harbor.scan(Two.REPOSITORY, harbors.image.digest()).get(LastResort.MINUTES, TimeUnit.MINUTES);
 
             assertThat(policies).singleElement().matches(policy -> policy.comesFrom("https://test.example"));
             assertThat(harbor.start(policies.get(0)).get(LastResort.MINUTES, TimeUnit.MINUTES))

@@ -21,7 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class ImageSyncTest {
-    private final Two two = new Two();
+    private final Two harbors = new Two();
     private final List<String> log = new ArrayList<>();
 
     @Test
@@ -29,9 +29,9 @@ class ImageSyncTest {
     void takesAFailedReplicationForASuccessWhereTheImageIsThere() {
         policy(Replicating.SAYS_FAILED);
 
-        assertThat(brought(Via.REPLICATION))
+        assertThat(syncSuccessfully(Via.REPLICATION))
                 .contains("replicated 0.0 of 0.0 MB", "it is there, though its execution says Failed");
-        assertThat(two.arrived()).isTrue();
+        assertThat(harbors.arrived()).isTrue();
     }
 
     @Test
@@ -41,7 +41,7 @@ class ImageSyncTest {
 
         assertThat(failed(Via.REPLICATION))
                 .contains("did not bring it: execution says Succeed", "not there all the same");
-        assertThat(two.arrived()).isFalse();
+        assertThat(harbors.arrived()).isFalse();
     }
 
     @Test
@@ -50,7 +50,7 @@ class ImageSyncTest {
         policy(Replicating.STUCK);
 
         assertThat(failed(Via.REPLICATION)).contains("execution says InProgress", "the time is up");
-        assertThat(two.time.elapsed()).isBetween(Duration.ofMinutes(60), Duration.ofMinutes(62));
+        assertThat(harbors.time.elapsed()).isBetween(Duration.ofMinutes(60), Duration.ofMinutes(62));
     }
 
     @Test
@@ -63,29 +63,29 @@ class ImageSyncTest {
 
     /** Policies with 'single_active_replication' (src/controller/replication/execution.go). */
     @Test
-    void startsAPolicyAgainThatLetsOnlyOneExecutionRun() {
-        two.test.replicate(ReplicationPolicy.push("to gd9", two.gd9, "shop/**"));
-        two.test.faults().replications(Replicating.SKIPPED, Replicating.SKIPPED, Replicating.HONEST);
+    void restartsASkippedExecution() {
+        harbors.test.replicate(ReplicationPolicy.push("to gd9", harbors.gd9, "shop/**"));
+        harbors.test.faults().replications(Replicating.SKIPPED, Replicating.SKIPPED, Replicating.HONEST);
 
-        assertThat(brought(Via.REPLICATION)).startsWith("replicated");
+        assertThat(syncSuccessfully(Via.REPLICATION)).startsWith("replicated");
         assertThat(log)
                 .contains("[gd9] execution says Failed (Execution skipped: active replication still in progress.)");
     }
 
     @Test
-    void copiesWhatAReplicationDidNotBring() {
+    void fallsBackToACopyIfReplicationFails() {
         policy(Replicating.SAYS_SUCCEED);
 
-        assertThat(brought(Via.AUTO)).startsWith("copied 0.0 of 0.0 MB");
+        assertThat(syncSuccessfully(Via.AUTO)).startsWith("copied 0.0 of 0.0 MB");
         assertThat(log)
                 .anyMatch(line ->
                         line.startsWith("[gd9] replication policy 'to gd9'") && line.endsWith("so it is copied"));
-        assertThat(two.arrived()).isTrue();
+        assertThat(harbors.arrived()).isTrue();
     }
 
     @Test
-    void copiesWhereNoPolicyServesAndSaysWhy() {
-        assertThat(brought(Via.AUTO)).startsWith("copied");
+    void copiesAndLogsTheReasonIfNoPolicyMatches() {
+        assertThat(syncSuccessfully(Via.AUTO)).startsWith("copied");
         assertThat(log)
                 .contains("[gd9] no replication policy serves, so it is copied: registry test has no replication"
                         + " policy between the two; registry gd9 has no replication policy between the two");
@@ -94,9 +94,9 @@ class ImageSyncTest {
     }
 
     @Test
-    void knowsByWhichTagsAPolicyWouldBringAnImageThatWasGivenByItsDigest() {
-        two.test.replicate(
-                new ReplicationPolicy("releases", true, null, two.gd9, "", Map.of("name", "shop/**", "tag", "1.*")));
+    void matchesTagFiltersForAnImageGivenByDigest() {
+        harbors.test.replicate(new ReplicationPolicy(
+                "releases", true, null, harbors.gd9, "", Map.of("name", "shop/**", "tag", "1.*")));
         SyncRequest request = request(Via.REPLICATION, Optional.empty(), false);
         SyncRequest byDigest = new SyncRequest(
                 request.repository(),
@@ -114,63 +114,64 @@ class ImageSyncTest {
      * The image exists at the destination, but cannot be pulled until the scan that the sync waits for has finished.
      */
     @Test
-    void bringsImagesToProjectsThatPreventThoseWithoutAScan() {
-        two.gd9.as(KnownRegistries.preventing("shop")).scans().finds(two.image.digest(), "Low");
+    void syncsToAProjectThatBlocksUnscannedImages() {
+        harbors.gd9.as(KnownRegistries.preventing("shop")).scans().finds(harbors.image.digest(), "Low");
         SyncRequest scanned = request(Via.COPY, Optional.of(Severity.HIGH), false);
 
         assertThat(how(run(scanned))).startsWith("copied").endsWith("scanned, at worst low {Low=1}");
         assertThat(how(run(scanned))).startsWith("was there already");
-        two.gd9.lose(Two.REPOSITORY, Digest.sha256(two.image.blobs().get(1)).toString());
+        harbors.gd9.lose(
+                Two.REPOSITORY, Digest.sha256(harbors.image.blobs().get(1)).toString());
         assertThat(how(run(scanned))).contains("1 blobs sent");
     }
 
     @Test
-    void costsNoBytesTheSecondTime() {
-        brought(Via.COPY);
-        two.net.traffic().reset();
+    void secondSyncTransfersNoBytes() {
+        syncSuccessfully(Via.COPY);
+        harbors.net.traffic().reset();
 
-        assertThat(brought(Via.COPY)).isEqualTo("was there already");
-        assertThat(two.net.traffic().on("jenkins", "gd9").up()).isZero();
-        assertThat(two.net.traffic().on("jenkins", "test").down()).isZero();
+        assertThat(syncSuccessfully(Via.COPY)).isEqualTo("was there already");
+        assertThat(harbors.net.traffic().on("jenkins", "gd9").up()).isZero();
+        assertThat(harbors.net.traffic().on("jenkins", "test").down()).isZero();
     }
 
     @Test
-    void writesTheTagWhereOnlyTheTagIsMissing() {
-        two.gd9.put(Two.REPOSITORY, "other", two.image);
+    void writesOnlyTheTagIfTheImageExists() {
+        harbors.gd9.put(Two.REPOSITORY, "other", harbors.image);
 
-        assertThat(brought(Via.COPY)).contains("0 blobs sent");
-        assertThat(two.gd9.digest(Two.REPOSITORY, "1.0")).contains(two.image.digest());
+        assertThat(syncSuccessfully(Via.COPY)).contains("0 blobs sent");
+        assertThat(harbors.gd9.digest(Two.REPOSITORY, "1.0")).contains(harbors.image.digest());
     }
 
     @Test
-    void bringsTheSignatureAlongWhereItIsAskedFor() {
-        SampleImage signature = SampleImage.signature(two.image.digest());
+    void copiesTheSignatureIfRequired() {
+        SampleImage signature = SampleImage.signature(harbors.image.digest());
         SyncRequest signed = request(Via.COPY, Optional.empty(), true);
 
-        String without = why(run(signed));
-        two.test.put(Two.REPOSITORY, SampleImage.signatureTag(two.image.digest()), signature);
+        String without = failureReason(run(signed));
+        harbors.test.put(Two.REPOSITORY, SampleImage.signatureTag(harbors.image.digest()), signature);
 
         assertThat(without).contains("registry gd9 lacks a signature of shop/web/cart@");
         assertThat(how(run(signed))).startsWith("copied");
-        assertThat(two.gd9.digest(Two.REPOSITORY, SampleImage.signatureTag(two.image.digest())))
+        assertThat(harbors.gd9.digest(Two.REPOSITORY, SampleImage.signatureTag(harbors.image.digest())))
                 .contains(signature.digest());
     }
 
     @Test
-    void asksForTheScanAtTheDestination() {
-        two.gd9.scans().finds(two.image.digest(), "High");
+    void checksTheScanAtTheDestination() {
+        harbors.gd9.scans().finds(harbors.image.digest(), "High");
 
-        assertThat(why(run(request(Via.COPY, Optional.of(Severity.MEDIUM), false))))
+        assertThat(failureReason(run(request(Via.COPY, Optional.of(Severity.MEDIUM), false))))
                 .contains("is at registry gd9, but its scan found at worst high");
         assertThat(how(run(request(Via.COPY, Optional.of(Severity.HIGH), false))))
                 .isEqualTo("was there already; scanned, at worst high {High=1}");
     }
 
     @Test
-    void tellsHowFarItIsAndStopsAtTheNextPiece() {
+    void logsProgressAndStopsAtTheNextChunk() {
         SampleImage large = SampleImage.of("large", 400_000, 400_000);
-        two.test.put(Two.REPOSITORY, "2.0", large);
-        two.net.speed("jenkins", "gd9", new Speed(Duration.ofMillis(5), 10_000));
+        harbors.test.put(Two.REPOSITORY, "2.0", large);
+        harbors.net.speed("jenkins", "gd9", new Speed(Duration.ofMillis(5), 10_000));
         SyncRequest request = new SyncRequest(
                 Two.REPOSITORY,
                 Digest.of(large.digest()),
@@ -181,54 +182,55 @@ class ImageSyncTest {
                 false);
         ImageSync sync = sync(request);
         CompletableFuture<List<CopyOutcome<SyncedImage>>> outcomes = sync.run();
-        two.time.advance(Duration.ofSeconds(25));
+        harbors.time.advance(Duration.ofSeconds(25));
         String status = sync.status();
         sync.stop("alice");
-        two.time.advance(Duration.ofSeconds(5));
+        harbors.time.advance(Duration.ofSeconds(5));
 
         assertThat(outcomes).isDone();
-        assertThat(why(outcomes.join().get(0))).contains("stopped by alice");
+        assertThat(failureReason(outcomes.join().get(0))).contains("stopped by alice");
         assertThat(status).startsWith("brings shop/web/cart@sha256:").endsWith("to gd9");
         assertThat(log).anyMatch(line -> line.matches("\\[gd9\\] 0\\.\\d of 0\\.8 MB, 0\\.0 MB/s"));
     }
 
     @Test
-    void followsAReplicationNoLongerOnceItIsStopped() {
+    void stopEndsThePollingOfAReplication() {
         policy(Replicating.STUCK);
         ImageSync sync = sync(request(Via.AUTO, Optional.empty(), false));
         CompletableFuture<List<CopyOutcome<SyncedImage>>> outcomes = sync.run();
-        two.time.advance(Duration.ofMinutes(2));
+        harbors.time.advance(Duration.ofMinutes(2));
         sync.stop("alice");
-        two.time.advance(Duration.ofSeconds(20));
+        harbors.time.advance(Duration.ofSeconds(20));
 
-        assertThat(why(outcomes.join().get(0))).contains("it is not followed any more; Harbor goes on with it");
-        assertThat(two.net.traffic().on("jenkins", "gd9").up()).isZero();
+        assertThat(failureReason(outcomes.join().get(0)))
+                .contains("it is not followed any more; Harbor goes on with it");
+        assertThat(harbors.net.traffic().on("jenkins", "gd9").up()).isZero();
     }
 
     @Test
-    void beginsNoReplicationOnceItIsStopped() {
+    void startsNoReplicationAfterAStop() {
         policy(Replicating.HONEST);
         ImageSync sync = sync(request(Via.AUTO, Optional.empty(), false));
         CompletableFuture<List<CopyOutcome<SyncedImage>>> outcomes = sync.run();
         sync.stop("alice");
 
-        assertThat(why(two.await(outcomes).get(0))).isEqualTo("stopped by alice");
+        assertThat(failureReason(harbors.await(outcomes).get(0))).isEqualTo("stopped by alice");
         assertThat(log).noneMatch(line -> line.contains("started replication policy"));
     }
 
     @Test
-    void saysWhatTheDestinationLacksInTheEnd() {
-        two.gd9.faults().quota("shop", 10);
+    void reportsAnExceededQuotaAtTheDestination() {
+        harbors.gd9.faults().quota("shop", 10);
 
         assertThat(failed(Via.COPY)).contains("registry gd9", "Quota exceeded");
     }
 
     private void policy(Replicating how) {
-        two.test.replicate(ReplicationPolicy.push("to gd9", two.gd9, "shop/**"));
-        two.test.faults().replications(how);
+        harbors.test.replicate(ReplicationPolicy.push("to gd9", harbors.gd9, "shop/**"));
+        harbors.test.faults().replications(how);
     }
 
-    private String brought(Via via) {
+    private String syncSuccessfully(Via via) {
         return how(run(request(via, Optional.empty(), false)));
     }
 
@@ -237,9 +239,9 @@ class ImageSyncTest {
     }
 
     private String failed(Via via, String repository) {
-        two.test.put(repository, "1.0", two.image);
+        harbors.test.put(repository, "1.0", harbors.image);
         SyncRequest request = request(via, Optional.empty(), false);
-        return why(run(new SyncRequest(
+        return failureReason(run(new SyncRequest(
                 repository,
                 request.digest(),
                 request.tags(),
@@ -250,20 +252,20 @@ class ImageSyncTest {
     }
 
     private SyncRequest request(Via via, Optional<Severity> worst, boolean signed) {
-        Digest digest = Digest.of(two.image.digest());
+        Digest digest = Digest.of(harbors.image.digest());
         return new SyncRequest(Two.REPOSITORY, digest, List.of("1.0"), via, Duration.ofHours(1), worst, signed);
     }
 
     private CopyOutcome<SyncedImage> run(SyncRequest request) {
-        return two.await(sync(request).run()).get(0);
+        return harbors.await(sync(request).run()).get(0);
     }
 
     private ImageSync sync(SyncRequest request) {
         return new ImageSync(
                 request,
                 CopyPlan.of("test", List.of("gd9"), Map.of()),
-                Map.of("test", two.site(two.test), "gd9", two.site(two.gd9)),
-                new ImageSync.Surroundings(two.time, Two.IDS, log::add));
+                Map.of("test", harbors.site(harbors.test), "gd9", harbors.site(harbors.gd9)),
+                new ImageSync.Surroundings(harbors.time, Two.IDS, log::add));
     }
 
     private static String how(CopyOutcome<SyncedImage> outcome) {
@@ -271,8 +273,8 @@ class ImageSyncTest {
         return ((CopyOutcome.Done<SyncedImage>) outcome).result().how();
     }
 
-    private static String why(CopyOutcome<SyncedImage> outcome) {
+    private static String failureReason(CopyOutcome<SyncedImage> outcome) {
         assertThat(outcome).isInstanceOf(CopyOutcome.Failed.class);
-        return ((CopyOutcome.Failed<SyncedImage>) outcome).why();
+        return ((CopyOutcome.Failed<SyncedImage>) outcome).reason();
     }
 }

@@ -12,20 +12,20 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ScanGateTest {
-    private final Two two = new Two();
+    private final Two harbors = new Two();
 
     @Test
-    void beginsAScanAndWaitsForIt() {
-        two.test.scans().finds(two.image.digest(), "Medium");
+    void startsAScanAndWaitsForIt() {
+        harbors.test.scans().finds(harbors.image.digest(), "Medium");
 
         assertThat(check(Severity.MEDIUM, Duration.ofMinutes(5)))
                 .isEqualTo(new Verdict.Passed("scanned, at worst medium {Medium=1}"));
-        assertThat(two.time.elapsed()).isGreaterThan(Duration.ofSeconds(25));
+        assertThat(harbors.time.elapsed()).isGreaterThan(Duration.ofSeconds(25));
     }
 
     @Test
-    void refusesWhatIsWorse() {
-        two.test.scans().finds(two.image.digest(), "High");
+    void rejectsASeverityAboveTheLimit() {
+        harbors.test.scans().finds(harbors.image.digest(), "High");
 
         assertThat(check(Severity.MEDIUM, Duration.ofMinutes(5)))
                 .isEqualTo(new Verdict.Refused("its scan found at worst high {High=1}, and allowed is at most medium"));
@@ -36,8 +36,8 @@ class ScanGateTest {
      * (src/pkg/scan/vuln/severity.go).
      */
     @Test
-    void refusesWhatNobodyKnowsHowBadItIs() {
-        two.test.scans().finds(two.image.digest(), Map.of("CVE-2026-1", "Unknown", "CVE-2026-2", "Low"));
+    void rejectsUnknownSeverityUnlessCriticalIsAllowed() {
+        harbors.test.scans().finds(harbors.image.digest(), Map.of("CVE-2026-1", "Unknown", "CVE-2026-2", "Low"));
 
         assertThat(check(Severity.HIGH, Duration.ofMinutes(5)))
                 .isEqualTo(new Verdict.Refused(
@@ -51,8 +51,8 @@ class ScanGateTest {
     @Test
     void waitsForTheScansOfAllPlatforms() {
         SampleImage list = SampleImage.index("list", List.of("amd64", "arm64"), 10);
-        two.test.put(Two.REPOSITORY, "2.0", list);
-        two.test
+        harbors.test.put(Two.REPOSITORY, "2.0", list);
+        harbors.test
                 .scans()
                 .queue(platform(list, 1), Duration.ofMinutes(10))
                 .finds(platform(list, 0), Map.of("CVE-2026-1", "Low"))
@@ -61,14 +61,14 @@ class ScanGateTest {
         assertThat(check(list.digest(), Severity.LOW, Duration.ofMinutes(30)))
                 .isEqualTo(new Verdict.Refused(
                         "its scan found at worst critical {Critical=1, Low=1}, and allowed is at" + " most low"));
-        assertThat(two.time.elapsed()).isGreaterThan(Duration.ofMinutes(10));
+        assertThat(harbors.time.elapsed()).isGreaterThan(Duration.ofMinutes(10));
     }
 
     @Test
-    void refusesAListOfWhichOnePlatformCannotBeScanned() {
+    void rejectsAnIndexWithAPlatformThatCannotBeScanned() {
         SampleImage list = SampleImage.index("list", List.of("amd64", "arm64"), 10);
-        two.test.put(Two.REPOSITORY, "2.0", list);
-        two.test.scans().fail(platform(list, 1));
+        harbors.test.put(Two.REPOSITORY, "2.0", list);
+        harbors.test.scans().fail(platform(list, 1));
 
         assertThat(check(list.digest(), Severity.LOW, Duration.ofMinutes(30)))
                 .isEqualTo(new Verdict.Refused(
@@ -80,10 +80,10 @@ class ScanGateTest {
      * counts them.
      */
     @Test
-    void leavesOutWhatTheProjectAllows() {
-        two.test
+    void ignoresAllowlistedCves() {
+        harbors.test
                 .scans()
-                .finds(two.image.digest(), Map.of("CVE-2026-1", "Critical", "CVE-2026-2", "Low"))
+                .finds(harbors.image.digest(), Map.of("CVE-2026-1", "Critical", "CVE-2026-2", "Low"))
                 .exempt("CVE-2026-1");
 
         assertThat(check(Severity.LOW, Duration.ofMinutes(5)))
@@ -96,29 +96,29 @@ class ScanGateTest {
     }
 
     @Test
-    void triesABrokenScanOnceMoreAndWaitsNoLongerThanItMay() {
-        two.test.scans().fail();
+    void retriesAFailedScanOnceAndHonoursTheTimeout() {
+        harbors.test.scans().fail();
 
         assertThat(check(Severity.HIGH, Duration.ofMinutes(5)))
                 .isEqualTo(new Verdict.Refused("its scan ended Error, twice; see the log of the scan in Harbor"));
         assertThat(check(Severity.HIGH, Duration.ofSeconds(3)))
-                .isInstanceOfSatisfying(Verdict.Refused.class, refused -> assertThat(refused.why())
+                .isInstanceOfSatisfying(Verdict.Refused.class, refused -> assertThat(refused.reason())
                         .startsWith("the time is up, its scan says"));
     }
 
     @Test
-    void saysThatThereIsNoScanner() {
-        two.test.scans().unavailable();
+    void reportsAMissingScanner() {
+        harbors.test.scans().unavailable();
 
         assertThatThrownBy(() -> check(Severity.HIGH, Duration.ofMinutes(5)))
                 .hasMessageContaining("412 PRECONDITION no available scanner");
     }
 
     private Verdict check(Severity worst, Duration limit) {
-        return check(two.image.digest(), worst, limit);
+        return check(harbors.image.digest(), worst, limit);
     }
 
     private Verdict check(String digest, Severity worst, Duration limit) {
-        return two.await(new ScanGate(two.from, Two.REPOSITORY, digest, worst, Two.IDS).check(limit));
+        return harbors.await(new ScanGate(harbors.from, Two.REPOSITORY, digest, worst, Two.IDS).check(limit));
     }
 }

@@ -12,14 +12,14 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class TransferProbeTest {
-    private final Two two = new Two();
+    private final Two harbors = new Two();
 
     @Test
-    void countsTheBlobsThatSomebodyElseBrings() {
+    void countsBlobsPushedByAnotherClient() {
         SampleImage whole = SampleImage.of("large", 1000, 2000, 4000);
-        two.test.put(Two.REPOSITORY, "2.0", whole);
+        harbors.test.put(Two.REPOSITORY, "2.0", whole);
         // The same seed gives the same leading layers.
-        two.gd9.put(Two.REPOSITORY, "before", SampleImage.of("large", 1000));
+        harbors.gd9.put(Two.REPOSITORY, "before", SampleImage.of("large", 1000));
         SyncRequest request = new SyncRequest(
                 Two.REPOSITORY,
                 Digest.of(whole.digest()),
@@ -29,13 +29,13 @@ class TransferProbeTest {
                 Optional.empty(),
                 false);
 
-        TransferProbe arriving = two.await(TransferProbe.of(
-                two.site(two.test).registry(), two.site(two.gd9).registry(), request, two.time));
-        CopyProgress before = two.await(arriving.look());
-        two.gd9.put(Two.REPOSITORY, "meanwhile", SampleImage.of("large", 1000, 2000));
-        CopyProgress meanwhile = two.await(arriving.look());
-        two.gd9.put(Two.REPOSITORY, "2.0", whole);
-        CopyProgress after = two.await(arriving.look());
+        TransferProbe probe = harbors.await(TransferProbe.of(
+                harbors.site(harbors.test).registry(), harbors.site(harbors.gd9).registry(), request, harbors.time));
+        CopyProgress before = harbors.await(probe.poll());
+        harbors.gd9.put(Two.REPOSITORY, "meanwhile", SampleImage.of("large", 1000, 2000));
+        CopyProgress meanwhile = harbors.await(probe.poll());
+        harbors.gd9.put(Two.REPOSITORY, "2.0", whole);
+        CopyProgress after = harbors.await(probe.poll());
 
         assertThat(before.bytes()).isZero();
         assertThat(before.total()).isEqualTo(whole.size() - 1000);

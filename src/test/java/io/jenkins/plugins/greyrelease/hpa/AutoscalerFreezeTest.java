@@ -79,7 +79,7 @@ class AutoscalerFreezeTest {
     }
 
     @Test
-    void freezingTwiceByOneReleaseIsNothingAndByAnotherIsRefused() {
+    void secondFreezeIsANoOpForTheSameReleaseAndRejectedForAnother() {
         HorizontalPodAutoscaler frozen = written(HpaSamples.cart(), AutoscalerFreeze.freeze(HpaSamples.cart(), "r1"));
 
         assertThat(AutoscalerFreeze.freeze(frozen, "r1")).isEqualTo(new FreezeWrite.Nothing());
@@ -90,13 +90,13 @@ class AutoscalerFreezeTest {
     }
 
     @Test
-    void thawingWhatIsNotFrozenIsNothing() {
+    void thawOfAnUnfrozenHpaIsANoOp() {
         assertThat(AutoscalerFreeze.thaw(HpaSamples.cart())).isEqualTo(new FreezeWrite.Nothing());
         assertThat(AutoscalerFreeze.state(HpaSamples.cart())).isEqualTo(new FreezeState.Free());
     }
 
     @Test
-    void aForeignEditIsSeenAndSurvivesTheThaw() {
+    void externalEditIsDetectedAndSurvivesTheThaw() {
         HorizontalPodAutoscaler frozen =
                 asStored(written(HpaSamples.cart(), AutoscalerFreeze.freeze(HpaSamples.cart(), "r1")));
         HorizontalPodAutoscaler edited = frozen.edit()
@@ -121,7 +121,7 @@ class AutoscalerFreezeTest {
     }
 
     @Test
-    void aForeignBehaviorStaysButSwitchesThatAreStillOffGoBack() {
+    void thawKeepsAnEditedBehaviorButRestoresSelectPolicy() {
         HorizontalPodAutoscaler frozen =
                 asStored(written(HpaSamples.cart(), AutoscalerFreeze.freeze(HpaSamples.cart(), "r1")));
         HorizontalPodAutoscaler edited = frozen.edit()
@@ -147,7 +147,7 @@ class AutoscalerFreezeTest {
     }
 
     @Test
-    void anAnnotationThatCannotBeReadStopsBothWays() {
+    void unreadableAnnotationBlocksFreezeAndThaw() {
         for (String text : new String[] {
             "{", "{}", "[]", "{\"release\":\"r\",\"before\":{\"behavior\":{\"scaleUp\":[4]}},\"rest\":\"\"}"
         }) {
@@ -168,7 +168,7 @@ class AutoscalerFreezeTest {
     }
 
     @Test
-    void kedaIsPausedWithItsOwnAnnotationAndGivenBack() {
+    void kedaIsPausedWithItsOwnAnnotationAndRestored() {
         GenericKubernetesResource keda = HpaSamples.keda(Map.of("scaleTargetRef", Map.of("name", "cart")));
 
         GenericKubernetesResource frozen = written(keda, AutoscalerFreeze.freeze(keda, "r1"));
@@ -191,7 +191,7 @@ class AutoscalerFreezeTest {
     }
 
     @Test
-    void kedaUnpausedOrEditedBySomebodyIsSeenAndKept() {
+    void externalKedaEditIsDetectedAndKept() {
         GenericKubernetesResource keda = HpaSamples.keda(Map.of("scaleTargetRef", Map.of("name", "cart")));
         GenericKubernetesResource frozen = written(keda, AutoscalerFreeze.freeze(keda, "r1"));
         GenericKubernetesResource edited = annotated(frozen, "autoscaling.keda.sh/paused", "false");

@@ -26,7 +26,7 @@ class AutoscalersTest {
     }
 
     @Test
-    void noneWhenNothingPointsAtTheDeployment() {
+    void noneIfNoAutoscalerTargetsTheDeployment() {
         HorizontalPodAutoscaler other = HpaSamples.cart()
                 .edit()
                 .editSpec()
@@ -54,7 +54,7 @@ class AutoscalersTest {
     }
 
     @Test
-    void oneHpaWithItsBoundsAlsoWhileFrozen() {
+    void hpaReportsItsOriginalBoundsWhileFrozen() {
         HorizontalPodAutoscaler hpa = HpaSamples.cart();
         FreezeWrite.Write freeze = (FreezeWrite.Write) AutoscalerFreeze.freeze(hpa, "r1");
 
@@ -97,7 +97,7 @@ class AutoscalersTest {
     }
 
     @Test
-    void kedaHeldAtANumberByItsOwnerIsAConflict() {
+    void kedaWithPausedReplicasIsAConflict() {
         GenericKubernetesResource held = new GenericKubernetesResourceBuilder(HpaSamples.keda(TO_CART))
                 .editMetadata()
                 .addToAnnotations("autoscaling.keda.sh/paused-replicas", "4")
@@ -109,7 +109,7 @@ class AutoscalersTest {
     }
 
     @Test
-    void aVerticalAutoscalerThatRestartsPodsIsAConflictAndOneThatOnlyAdvisesIsNot() {
+    void vpaIsAConflictOnlyIfItEvictsPods() {
         Map<String, Object> target = Map.of("kind", "Deployment", "apiVersion", "apps/v1", "name", "cart");
         for (String mode : List.of("Auto", "Recreate", "InPlaceOrRecreate")) {
             GenericKubernetesResource vpa =

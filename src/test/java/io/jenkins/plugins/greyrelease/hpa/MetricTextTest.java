@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MetricTextTest {
 
     @Test
-    void aPercentageIsOfTheRequestsAndAnAmountForEachPod() {
+    void parsesPercentageAsUtilizationAndAmountAsAverageValue() {
         assertThat(MetricText.resource("cpu", "60%").getResource().getTarget().getAverageUtilization())
                 .isEqualTo(60);
         assertThat(MetricText.resource("cpu", "60").getResource().getTarget().getAverageUtilization())
@@ -24,7 +24,7 @@ class MetricTextTest {
     }
 
     @Test
-    void metricsOfPodsQueuesAndObjectsAreOneLineEach() {
+    void parsesPodsExternalAndObjectMetrics() {
         assertThat(MetricText.parse("pods:requests_per_second=100")
                         .getPods()
                         .getMetric()
@@ -57,7 +57,7 @@ class MetricTextTest {
                 "object:main=3",
                 "object:StatefulSet/db/connections=3"
             })
-    void whatIsNoMetricIsToldWithWhatWouldBe(String text) {
+    void invalidMetricIsRejected(String text) {
         assertThatThrownBy(() -> MetricText.parse(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageStartingWith("'" + text + "': ");
@@ -65,20 +65,20 @@ class MetricTextTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"0%", "much", "-5", "0m", "60 %"})
-    void whatIsNoTargetIsToldWithWhatWouldBe(String text) {
+    void invalidTargetIsRejectedWithAnExample(String text) {
         assertThatThrownBy(() -> MetricText.resource("cpu", text)).hasMessageContaining("such as '60%'");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"400", "101", "9"})
-    void aNumberThatIsAnUnlikelyPercentageIsDoubted(String text) {
-        assertThat(MetricText.doubt("memory", text)).hasValueSatisfying(words -> assertThat(words)
+    void unlikelyPercentageWithoutUnitGetsAWarning(String text) {
+        assertThat(MetricText.missingUnitWarning("memory", text)).hasValueSatisfying(warning -> assertThat(warning)
                 .contains("memory: '" + text + "' is read as " + text + "%", "its unit, such as '400Mi'"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"10", "100", "400%", "400Mi", "0.5", "20000"})
-    void whatCanMeanOneThingOnlyIsNotDoubted(String text) {
-        assertThat(MetricText.doubt("cpu", text)).isEmpty();
+    void unambiguousTargetGetsNoWarning(String text) {
+        assertThat(MetricText.missingUnitWarning("cpu", text)).isEmpty();
     }
 }

@@ -18,7 +18,7 @@ import javax.net.ssl.SSLHandshakeException;
 import org.junit.jupiter.api.Test;
 
 class HttpCallerTest {
-    private static final URI PLACE = URI.create("https://sonar.example/api/thing?key=value");
+    private static final URI TARGET = URI.create("https://sonar.example/api/thing?key=value");
 
     private final VirtualTime time = new VirtualTime();
     private final Script script = new Script(time);
@@ -26,11 +26,11 @@ class HttpCallerTest {
             new HttpCaller("SonarQube", new RetryingClient(script, time, length -> "azzz", RetryPolicy.USUAL));
 
     private static HttpRequest.Builder get() {
-        return HttpRequest.newBuilder(PLACE).GET();
+        return HttpRequest.newBuilder(TARGET).GET();
     }
 
     private static HttpRequest.Builder post() {
-        return HttpRequest.newBuilder(PLACE).POST(BodyPublishers.ofString("{}"));
+        return HttpRequest.newBuilder(TARGET).POST(BodyPublishers.ofString("{}"));
     }
 
     private HttpAnswer reply(HttpRequest.Builder request) {
@@ -53,7 +53,7 @@ class HttpCallerTest {
     }
 
     @Test
-    void aBodyThatIsLongerThanItMayBeIsAFailure() {
+    void bodyAboveTheLimitFails() {
         script.answer(200, "12345").answer(200, "123456");
         assertThat(end(script.sendAsync(get().build(), info -> new BoundedBody(5, false)))
                         .body())
@@ -63,16 +63,16 @@ class HttpCallerTest {
     }
 
     @Test
-    void anAnswerIsReadWhole() {
+    void responseIsReadCompletely() {
         script.answer(200, "{\"status\": \"OK\"}", "X-One", "1");
         HttpAnswer reply = reply(get());
         assertThat(reply.json().path("status").asText()).isEqualTo("OK");
         assertThat(reply.header("x-one")).contains("1");
-        assertThat(reply.uri()).isEqualTo(PLACE);
+        assertThat(reply.uri()).isEqualTo(TARGET);
     }
 
     @Test
-    void whatPassesIsTriedAgainAfterAWaitThatDoubles() {
+    void transientFailuresAreRetriedWithExponentialBackoff() {
         script.answer(503, "").answer(500, "").failure(new IOException("reset")).answer(200, "{}");
         assertThat(reply(get()).status()).isEqualTo(200);
         // Backoffs of 0.5 s, 1 s and 2 s, plus four responses of 10 ms each.
@@ -80,7 +80,7 @@ class HttpCallerTest {
     }
 
     @Test
-    void aServerThatAsksForAWaitGetsItInSecondsOrAsADate() {
+    void retryAfterIsHonouredAsSecondsOrDate() {
         script.answer(429, "", "Retry-After", "7")
                 .answer(503, "", "Retry-After", "Mon, 5 Jan 2026 08:01:00 GMT")
                 .answer(200, "{}");
@@ -89,7 +89,7 @@ class HttpCallerTest {
     }
 
     @Test
-    void aServerThatAsksForTooLongAWaitIsNotWaitedFor() {
+    void excessiveRetryAfterFailsImmediately() {
         script.answer(429, "slow down", "Retry-After", "3600");
         HttpFailure failure = failure(get());
         assertThat(failure.reason()).isEqualTo(Reason.TOO_MANY_REQUESTS);
@@ -98,7 +98,7 @@ class HttpCallerTest {
     }
 
     @Test
-    void afterFiveTriesItIsGivenUp() {
+    void callFailsAfterFiveAttempts() {
         for (int i = 0; i < 5; i++) {
             script.answer(502, "<html><style>p {}</style><h1>Bad  gateway</h1></html>");
         }
@@ -106,33 +106,33 @@ class HttpCallerTest {
                 .hasMessage(
                         "SonarQube: read the gate of shop: 502 Bad gateway; it was tried again in vain; run the same"
                                 + " again later");
-        assertThat(script.asked()).hasSize(5);
+        assertThat(script.requests()).hasSize(5);
     }
 
     @Test
-    void ofAPageItsTitleIsToldWithoutTheStatusThatWasSaid() {
+    void htmlErrorShowsItsTitleWithoutRepeatingTheStatus() {
         script.answer(404, "<html><head><title>404 Not Found - Wiki</title></head><path d='M1,2'/>Search</html>");
         assertThat(failure(get())).hasMessage("SonarQube: read the gate of shop: 404 Not Found - Wiki");
     }
 
     @Test
-    void whatMayHaveBeenDoneIsNotAskedForTwice() {
+    void postIsNotRetriedIfItMayHaveBeenExecuted() {
         script.answer(503, "");
         assertThat(failure(post()).reason()).isEqualTo(Reason.SERVER_ERROR);
         script.failure(new IOException("reset"));
         assertThat(failure(post()).reason()).isEqualTo(Reason.UNREACHABLE);
-        assertThat(script.asked()).hasSize(2);
+        assertThat(script.requests()).hasSize(2);
         script.failure(new ConnectException("refused")).answer(429, "").answer(200, "{}");
         assertThat(reply(post()).status()).isEqualTo(200);
     }
 
     @Test
-    void aCallWithoutAnAnswerEndsAndIsTriedAgain() {
-        script.silence().answer(200, "{}");
+    void callWithoutResponseTimesOutAndIsRetried() {
+        script.noResponse().answer(200, "{}");
         reply(get());
         assertThat(time.elapsed()).isEqualTo(Duration.ofMillis(60_510));
         for (int i = 0; i < 5; i++) {
-            script.silence();
+            script.noResponse();
         }
         HttpFailure failure = failure(get().timeout(Duration.ofSeconds(3)));
         assertThat(failure.reason()).isEqualTo(Reason.TIMEOUT);
@@ -140,7 +140,7 @@ class HttpCallerTest {
     }
 
     @Test
-    void aCertificateThatIsNotTrustedIsSaidAtOnce() {
+    void untrustedCertificateFailsWithoutRetry() {
         script.failure(new SSLHandshakeException("PKIX path building failed"));
         assertThat(failure(get()))
                 .hasMessage(
@@ -149,7 +149,7 @@ class HttpCallerTest {
     }
 
     @Test
-    void whatAServerSaysIsShownAsOneLine() {
+    void errorBodyIsShownAsOneLine() {
         script.answer(403, "{\"errors\":[{\"msg\":\"Insufficient\\n privileges\"}]}");
         assertThat(failure(get()))
                 .hasMessage("SonarQube: read the gate of shop: 403 Insufficient privileges; give the account that is"
@@ -163,7 +163,7 @@ class HttpCallerTest {
     }
 
     @Test
-    void aServerThatRepeatsASecretIsNotRepeated() {
+    void echoedSecretIsRedacted() {
         String secret = "pass-word-of-ours";
         String header = new ServiceLogin.Basic("me", secret).header().orElseThrow();
         script.answer(401, "bad credentials me:" + secret + " (" + header + ")");
@@ -177,7 +177,7 @@ class HttpCallerTest {
     }
 
     @Test
-    void noSecretIsInTheTextOfALogin() {
+    void credentialsToStringContainsNoSecret() {
         assertThat(new ServiceLogin.Basic("me", "hidden").toString())
                 .contains("me")
                 .doesNotContain("hidden");
@@ -185,7 +185,7 @@ class HttpCallerTest {
     }
 
     @Test
-    void anAnswerThatIsNoJsonSaysSo() {
+    void nonJsonResponseIsReported() {
         script.answer(200, "<html>Please log in</html>");
         HttpAnswer page = reply(get());
         assertThatThrownBy(page::json)
@@ -194,13 +194,13 @@ class HttpCallerTest {
     }
 
     @Test
-    void anAnswerThatIsTooLongIsNotReadToItsEnd() {
+    void responseAboveEightMibFails() {
         script.answer(200, "x".repeat((8 << 20) + 1));
         assertThat(failure(get()).answer()).isEqualTo("the answer has more than 8388608 bytes");
     }
 
     @Test
-    void aClientThatFollowsRedirectsIsRefused() {
+    void clientThatFollowsRedirectsIsRejected() {
         HttpClient following = HttpClient.newBuilder()
                 .followRedirects(HttpClient.Redirect.NORMAL)
                 .build();

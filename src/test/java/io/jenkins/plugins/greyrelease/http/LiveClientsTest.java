@@ -43,25 +43,25 @@ class LiveClientsTest {
         SCHEDULER.close();
     }
 
-    private static HttpAnswer ask(Optional<String> authorities) throws Exception {
+    private static HttpAnswer get(Optional<String> authorities) throws Exception {
         HttpClient client = LiveClients.of(HttpClient.newBuilder(), authorities);
-        RetryingClient patient = new RetryingClient(client, SCHEDULER, new RandomIds(), RetryPolicy.USUAL);
+        RetryingClient retrying = new RetryingClient(client, SCHEDULER, new RandomIds(), RetryPolicy.USUAL);
         URI uri = URI.create(server.url() + "/v2");
-        return new HttpCaller("registry gd9", patient)
+        return new HttpCaller("registry gd9", retrying)
                 .send("look for cart", HttpRequest.newBuilder(uri).GET().build())
                 .get(LastResort.MINUTES, TimeUnit.MINUTES);
     }
 
     @Test
-    void aServerWhoseAuthorityIsGivenIsTalkedToWithHttp11() throws Exception {
-        assertThat(ask(server.certificate()).text()).isEqualTo("/v2");
+    void serverWithAConfiguredCaIsReachedOverHttp11() throws Exception {
+        assertThat(get(server.certificate()).text()).isEqualTo("/v2");
         assertThat(LiveClients.of(HttpClient.newBuilder(), Optional.empty()).version())
                 .isEqualTo(HttpClient.Version.HTTP_1_1);
     }
 
     @Test
-    void aServerThatNobodyVouchesForIsNotTalkedTo() {
-        assertThatThrownBy(() -> ask(Optional.empty())).cause().isInstanceOfSatisfying(HttpFailure.class, failure -> {
+    void untrustedServerIsRejected() {
+        assertThatThrownBy(() -> get(Optional.empty())).cause().isInstanceOfSatisfying(HttpFailure.class, failure -> {
             assertThat(failure.reason()).isEqualTo(Reason.UNREACHABLE);
             assertThat(failure)
                     .hasMessageContaining("registry gd9: look for cart: no TLS with 127.0.0.1:")
@@ -70,7 +70,7 @@ class LiveClientsTest {
     }
 
     @Test
-    void whatIsNoCertificateIsRefused() {
+    void invalidPemIsRejected() {
         assertThatThrownBy(() -> LiveClients.of(HttpClient.newBuilder(), Optional.of("no certificate")))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("certificate");
@@ -88,7 +88,7 @@ class LiveClientsTest {
     }
 
     @Test
-    void aProxyIsToldWhoWeAreOnlyWhereTheRequestGoesThroughIt() throws Exception {
+    void proxyCredentialsAreSentOnlyToTheProxy() throws Exception {
         try (PasswordProxy proxy = new PasswordProxy();
                 LoopbackSite site = LoopbackSite.plain(call -> HttpReply.of(
                         200, "text/plain", call.headers().keySet().toString().getBytes(StandardCharsets.UTF_8)))) {

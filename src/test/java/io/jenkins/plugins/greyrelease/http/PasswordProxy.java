@@ -101,19 +101,19 @@ public final class PasswordProxy implements AutoCloseable {
             passed.add(head.get(0));
             String[] words = head.get(0).split(" ");
             URI target = URI.create(words[0].equals("CONNECT") ? "tunnel://" + words[1] : words[1]);
-            try (Socket there = new Socket(InetAddress.getLoopbackAddress(), target.getPort())) {
+            try (Socket upstream = new Socket(InetAddress.getLoopbackAddress(), target.getPort())) {
                 if (words[0].equals("CONNECT")) {
                     client.getOutputStream().write("HTTP/1.1 200 OK\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
                 } else {
-                    write(there.getOutputStream(), forwarded(words, target, head));
+                    write(upstream.getOutputStream(), forwarded(words, target, head));
                 }
-                threads.execute(() -> pump(in, there));
+                threads.execute(() -> pump(in, upstream));
                 if (!words[0].equals("CONNECT")) {
-                    List<String> answer = head(there.getInputStream());
+                    List<String> answer = head(upstream.getInputStream());
                     answer.add("Connection: close");
                     write(client.getOutputStream(), answer);
                 }
-                there.getInputStream().transferTo(client.getOutputStream());
+                upstream.getInputStream().transferTo(client.getOutputStream());
             }
         } catch (IOException e) {
             // One side has closed its connection, which ends both.
@@ -133,9 +133,9 @@ public final class PasswordProxy implements AutoCloseable {
         return lines;
     }
 
-    private static void pump(InputStream in, Socket there) {
+    private static void pump(InputStream in, Socket upstream) {
         try {
-            in.transferTo(there.getOutputStream());
+            in.transferTo(upstream.getOutputStream());
         } catch (IOException e) {
             // The response is complete, and the connection is closed.
         }

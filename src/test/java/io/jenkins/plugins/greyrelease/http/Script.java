@@ -25,7 +25,7 @@ import java.util.concurrent.Flow.Subscription;
 public final class Script extends AsyncClient {
     private final VirtualTime time;
     private final Deque<Line> lines = new ArrayDeque<>();
-    private final List<HttpRequest> asked = new ArrayList<>();
+    private final List<HttpRequest> requests = new ArrayList<>();
 
     /** One scripted response. A failure replaces the end of the body or, with status 0, the whole response. */
     private record Line(int status, Map<String, List<String>> headers, byte[] body, Optional<IOException> failure) {}
@@ -41,8 +41,8 @@ public final class Script extends AsyncClient {
     }
 
     /** Adds a response that is interrupted after this part of its body. */
-    public Script broken(int status, String begun, String... headers) {
-        return line(status, begun.getBytes(StandardCharsets.UTF_8), Optional.of(new IOException("EOF")), headers);
+    public Script broken(int status, String partialBody, String... headers) {
+        return line(status, partialBody.getBytes(StandardCharsets.UTF_8), Optional.of(new IOException("EOF")), headers);
     }
 
     /** Adds a call that fails. */
@@ -51,7 +51,7 @@ public final class Script extends AsyncClient {
     }
 
     /** Adds a call that never gets a response. */
-    public Script silence() {
+    public Script noResponse() {
         return line(-1, new byte[0], Optional.empty());
     }
 
@@ -65,34 +65,34 @@ public final class Script extends AsyncClient {
     }
 
     /** The requests, in order. */
-    public List<HttpRequest> asked() {
-        return asked;
+    public List<HttpRequest> requests() {
+        return requests;
     }
 
     /** The method and URL of each request. */
     public List<String> addresses() {
-        return asked.stream().map(each -> each.method() + " " + each.uri()).toList();
+        return requests.stream().map(each -> each.method() + " " + each.uri()).toList();
     }
 
     @Override
     public <T> CompletableFuture<HttpResponse<T>> sendAsync(HttpRequest request, BodyHandler<T> handler) {
-        asked.add(request);
+        requests.add(request);
         Line line = lines.remove();
         CompletableFuture<HttpResponse<T>> answer = new CompletableFuture<>();
         if (line.status >= 0) {
-            time.after(Duration.ofMillis(10), () -> say(request, handler, line, answer));
+            time.after(Duration.ofMillis(10), () -> respond(request, handler, line, answer));
         }
         return answer;
     }
 
-    private <T> void say(
+    private <T> void respond(
             HttpRequest request, BodyHandler<T> handler, Line line, CompletableFuture<HttpResponse<T>> answer) {
         if (line.status == 0) {
             answer.completeExceptionally(line.failure.orElseThrow());
             return;
         }
         HttpHeaders headers = HttpHeaders.of(line.headers, (name, value) -> true);
-        InProcessResponse.give(request, line.status, headers, handler, reader -> new Body<>(reader, line), answer);
+        InProcessResponse.deliver(request, line.status, headers, handler, reader -> new Body<>(reader, line), answer);
     }
 
     /** Delivers the body on demand, in chunks of three bytes. */

@@ -24,19 +24,22 @@ class ServiceLogTest {
             request.headers(headers);
         }
         script.answer(status, "{}");
-        try (Overheard ears = new Overheard()) {
+        try (Overheard capture = new Overheard()) {
             CompletableFuture<?> answer = by.send("read page 7", request.build());
             time.runUntil(answer::isDone, time.elapsed().plusSeconds(3600));
             assertThat(answer).isDone();
             // Other tests log concurrently.
             return String.join(
                     "\n",
-                    ears.heard().lines().filter(line -> line.contains("wiki")).toList());
+                    capture.output()
+                            .lines()
+                            .filter(line -> line.contains("wiki"))
+                            .toList());
         }
     }
 
     @Test
-    void aSystemThatFailsEachCallIsWarnedOfOnce() {
+    void repeatedFailureIsAWarningOnlyOnce() {
         assertThat(logged(caller, 403)).startsWith("WARNING: wiki: read page 7: 403 ");
         assertThat(logged(caller.once(), 403)).startsWith("FINE: wiki: read page 7: 403 ");
         assertThat(logged(caller, 400)).startsWith("WARNING: wiki: read page 7: 400 ");
@@ -45,7 +48,7 @@ class ServiceLogTest {
     }
 
     @Test
-    void whatCallersAskForIsNoWarning() {
+    void expectedFailuresAreNotWarnings() {
         assertThat(logged(caller, 404)).startsWith("FINE: ");
         assertThat(logged(caller, 401)).startsWith("FINE: ");
         assertThat(logged(caller.quiet(), 403)).startsWith("FINE: ");
@@ -55,7 +58,7 @@ class ServiceLogTest {
     }
 
     @Test
-    void ofAnAddressOnlyTheHostIsLogged() {
+    void onlyTheHostOfAUrlIsLogged() {
         script.answer(503, "");
         assertThat(logged(caller, 200))
                 .contains("FINE: GET to wiki.example: 503 Service Unavailable; tried again in ")

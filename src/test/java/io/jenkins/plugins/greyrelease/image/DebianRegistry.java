@@ -107,13 +107,13 @@ public final class DebianRegistry implements AutoCloseable {
     }
 
     /** Runs a skopeo command and returns its output. */
-    public String skopeo(String... words) throws IOException, InterruptedException {
-        Process asked = new ProcessBuilder(words).redirectErrorStream(true).start();
-        String said = new String(asked.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        if (asked.waitFor() != 0) {
-            throw new IOException(String.join(" ", words) + ": " + said);
+    public String skopeo(String... command) throws IOException, InterruptedException {
+        Process skopeo = new ProcessBuilder(command).redirectErrorStream(true).start();
+        String output = new String(skopeo.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        if (skopeo.waitFor() != 0) {
+            throw new IOException(String.join(" ", command) + ": " + output);
         }
-        return said;
+        return output;
     }
 
     @Override

@@ -30,7 +30,7 @@ public final class KnownRegistries {
      *
      * @param url the URL as a user would configure it
      */
-    public record Known(StandInRegistry there, String url, ServiceLogin login) {}
+    public record Known(StandInRegistry registry, String url, ServiceLogin login) {}
 
     /**
      * CNCF Distribution has no referrers API, and its router returns a plain 404 for that path
@@ -53,7 +53,7 @@ public final class KnownRegistries {
         tokens(hub, "https://auth.docker.io/token", "registry.docker.io");
         hub.blobsAt("https://cdn.docker.io");
         Known known = hub.as(DISTRIBUTION);
-        return new Known(known.there(), "https://docker.io", known.login());
+        return new Known(known.registry(), "https://docker.io", known.login());
     }
 
     /**
@@ -63,9 +63,9 @@ public final class KnownRegistries {
     public Known gitHub() {
         Setup ghcr = known("ghcr", "https://ghcr.io", "ada");
         tokens(ghcr, "https://ghcr.io/token", "ghcr.io");
-        String words = "the request body is too large and exceeds the maximum permissible limit of 4.00MiB";
+        String message = "the request body is too large and exceeds the maximum permissible limit of 4.00MiB";
         return ghcr.as((call, usual) -> call.method().equals("PATCH") && call.body().length > 4 * MIB
-                ? HttpReply.refusal(416, "REQUESTED_RANGE_NOT_SATISFIABLE", words)
+                ? HttpReply.error(416, "REQUESTED_RANGE_NOT_SATISFIABLE", message)
                 : DISTRIBUTION.answer(call, usual));
     }
 
@@ -78,7 +78,7 @@ public final class KnownRegistries {
         Setup google = known("google", "https://europe-docker.pkg.dev", "_json_key");
         tokens(google, "https://europe-docker.pkg.dev/v2/token", "europe-docker.pkg.dev");
         return google.as((call, usual) -> call.method().equals("PATCH")
-                ? HttpReply.refusal(405, "UNSUPPORTED", "The operation is unsupported.")
+                ? HttpReply.error(405, "UNSUPPORTED", "The operation is unsupported.")
                 : usual.get());
     }
 
@@ -113,7 +113,7 @@ public final class KnownRegistries {
         tokens(acr, "https://shop.azurecr.io/oauth2/token", "shop.azurecr.io");
         acr.blobsAt("https://eus1.blob.core.windows.net");
         Known known = acr.as((call, usual) -> usual.get());
-        return new Known(known.there(), known.url(), new ServiceLogin.Refresh(SECRET));
+        return new Known(known.registry(), known.url(), new ServiceLogin.Refresh(SECRET));
     }
 
     /**
@@ -142,7 +142,7 @@ public final class KnownRegistries {
         return known("cache", "https://harbor.example", "robot$release").as((call, usual) -> {
             String path = call.path();
             if (!call.method().equals("GET") && !call.method().equals("HEAD")) {
-                return HttpReply.refusal(403, "DENIED", "denied");
+                return HttpReply.error(403, "DENIED", "denied");
             }
             return path.matches("/v2/hub/[^/]+/(manifests|tags|blobs)/.*")
                     ? HttpReply.of(301).with("Location", path.replace("/v2/hub/", "/v2/hub/library/"))
@@ -159,29 +159,29 @@ public final class KnownRegistries {
             HttpReply reply = usual.get();
             boolean reads = call.method().equals("GET") || call.method().equals("HEAD");
             return reads && reply.status() == 200 && call.path().matches("/v2/" + project + "/.*/manifests/.*")
-                    ? HttpReply.refusal(412, "PROJECTPOLICYVIOLATION", NOT_SCANNED)
+                    ? HttpReply.error(412, "PROJECTPOLICYVIOLATION", NOT_SCANNED)
                     : reply;
         };
     }
 
     private Setup known(String name, String url, String user) {
-        StandInRegistry there = stage.net.add(name, url).with(RegistryAccount.robot(user, SECRET));
-        return new Setup(there, new ServiceLogin.Basic(user, SECRET));
+        StandInRegistry registry = stage.net.add(name, url).with(RegistryAccount.robot(user, SECRET));
+        return new Setup(registry, new ServiceLogin.Basic(user, SECRET));
     }
 
     /** Serves tokens from a separate URL, which also accepts refresh tokens. */
     private void tokens(Setup of, String realm, String service) {
         URI uri = URI.create(realm);
-        StandInRegistry there = of.there;
+        StandInRegistry registry = of.there;
         String challenge = "Bearer realm=\"" + realm + "\",service=\"" + service + "\"";
         Manner tokens = (call, usual) -> {
             if (call.path().equals(uri.getPath())) {
-                return there.handle(asked(call, of.login));
+                return registry.handle(toTokenRequest(call, of.login));
             }
             HttpReply reply = usual.get();
             return reply.status() == 401 ? reply.with("WWW-Authenticate", challenge) : reply;
         };
-        if (there.url().endsWith("//" + uri.getHost())) {
+        if (registry.url().endsWith("//" + uri.getHost())) {
             of.before = tokens;
         } else {
             stage.net.add("tokens", "https://" + uri.getHost()).as(tokens);
@@ -190,7 +190,7 @@ public final class KnownRegistries {
     }
 
     /** Translates a token request for the fake registry's own token service, which does not support refresh tokens. */
-    private static HttpCall asked(HttpCall call, ServiceLogin login) {
+    private static HttpCall toTokenRequest(HttpCall call, ServiceLogin login) {
         Map<String, String> headers = new HashMap<>(call.headers());
         String query = call.uri().getRawQuery();
         if (call.method().equals("POST")) {
@@ -212,8 +212,8 @@ public final class KnownRegistries {
         private Manner before = (call, usual) -> usual.get();
         private String storage = "";
 
-        Setup(StandInRegistry there, ServiceLogin login) {
-            this.there = there;
+        Setup(StandInRegistry registry, ServiceLogin login) {
+            this.there = registry;
             this.login = login;
         }
 
@@ -225,7 +225,7 @@ public final class KnownRegistries {
             storage = address;
             stage.net.add("storage", address).as((call, usual) -> {
                 if (call.header("Authorization").isPresent()) {
-                    return HttpReply.refusal(400, "InvalidArgument", "Only one auth mechanism allowed");
+                    return HttpReply.error(400, "InvalidArgument", "Only one auth mechanism allowed");
                 }
                 Map<String, String> headers = new HashMap<>(call.headers());
                 headers.put("Authorization", login.header().orElseThrow());

@@ -11,27 +11,27 @@ class LimiterTest {
     private final CompletableFuture<String> second = new CompletableFuture<>();
 
     @Test
-    void whatTheCallerEndsDoesNotGoOn() {
-        CompletableFuture<String> asked = limiter.run(() -> first);
+    void cancellingARunningTaskFailsItAndFreesThePermit() {
+        CompletableFuture<String> running = limiter.run(() -> first);
         CompletableFuture<String> next = limiter.run(() -> second);
-        asked.completeExceptionally(new IllegalStateException("stopped by ada"));
+        running.completeExceptionally(new IllegalStateException("stopped by ada"));
         assertThat(first).isCompletedExceptionally();
         second.complete("done");
         assertThat(next).isCompletedWithValue("done");
     }
 
     @Test
-    void whatIsEndedBeforeItsTurnNeverBegins() {
-        boolean[] began = {false};
+    void cancelledQueuedTaskNeverStarts() {
+        boolean[] started = {false};
         limiter.run(() -> first);
         CompletableFuture<String> waiting = limiter.run(() -> {
-            began[0] = true;
+            started[0] = true;
             return second;
         });
         CompletableFuture<String> last = limiter.run(() -> CompletableFuture.completedFuture("last"));
         waiting.completeExceptionally(new IllegalStateException("stopped by ada"));
         first.complete("done");
-        assertThat(began[0]).isFalse();
+        assertThat(started[0]).isFalse();
         assertThat(last).isCompletedWithValue("last");
     }
 }

@@ -97,7 +97,7 @@ class RealRegistryTest {
         end(registry.put(repository, "1.0", Manifest.of(last.type(), last.content())));
     }
 
-    private static String seen(DebianRegistry registry, String image) throws Exception {
+    private static String skopeoDigest(DebianRegistry registry, String image) throws Exception {
         return registry.skopeo(
                         "skopeo",
                         "inspect",
@@ -117,19 +117,19 @@ class RealRegistryTest {
         push(from, REPO);
         CopyTask task = new CopyTask(REPO, digest, List.of("1.0"), List.of(), true);
         CopyPlan plan = CopyPlan.of("test", List.of("gd9"), Map.of("gd9", "test"));
-        CopyPlanRunner<CopyResult> spreader =
+        CopyPlanRunner<CopyResult> runner =
                 new CopyPlanRunner<>(plan, 2, link -> new ImageCopy(from, to, SCHEDULER, 2).copy(task, progress -> {}));
 
-        CopyOutcome<CopyResult> first = end(spreader.run()).get(0);
+        CopyOutcome<CopyResult> first = end(runner.run()).get(0);
         assertThat(first)
                 .isInstanceOfSatisfying(CopyOutcome.Done.class, done -> assertThat(((CopyResult) done.result()).bytes())
                         .isEqualTo(image.size()));
         assertThat(end(ImageVerification.of(to, REPO, digest)).missing()).isEmpty();
-        assertThat(seen(test, REPO + ":1.0")).isEqualTo(image.digest());
-        assertThat(seen(gd9, REPO + ":1.0")).isEqualTo(image.digest());
-        assertThat(seen(gd9, REPO + "@" + image.digest())).isEqualTo(image.digest());
+        assertThat(skopeoDigest(test, REPO + ":1.0")).isEqualTo(image.digest());
+        assertThat(skopeoDigest(gd9, REPO + ":1.0")).isEqualTo(image.digest());
+        assertThat(skopeoDigest(gd9, REPO + "@" + image.digest())).isEqualTo(image.digest());
 
-        CopyOutcome<CopyResult> second = end(spreader.run()).get(0);
+        CopyOutcome<CopyResult> second = end(runner.run()).get(0);
         assertThat(second).isInstanceOfSatisfying(CopyOutcome.Done.class, done -> {
             assertThat(((CopyResult) done.result()).bytes()).isZero();
             assertThat(((CopyResult) done.result()).manifests()).isZero();
@@ -149,7 +149,7 @@ class RealRegistryTest {
     }
 
     @Test
-    void anUploadThatIsCutAtAnyChunkArrives() throws Exception {
+    void uploadInterruptedAtAnyChunkCompletes() throws Exception {
         byte[] layer = image.blobs().get(1);
         for (int chunk = 0; chunk <= layer.length / CHUNK; chunk++) {
             Scissors scissors = new Scissors(transport, chunk);
@@ -162,7 +162,7 @@ class RealRegistryTest {
     }
 
     @Test
-    void aWrongPasswordIsSaid() {
+    void wrongPasswordIsReported() {
         Registry stranger = client(test, "test", transport, "wrong");
         assertThat(stranger.resolve(REPO, "1.0"))
                 .failsWithin(Duration.ofMinutes(1))

@@ -45,17 +45,18 @@ public final class Stage {
     }
 
     private Registry client(StandInRegistry registry, ServiceLogin login, int chunk) {
-        return new DistributionRegistry(registry.name(), URI.create(registry.url()), () -> login, patient(), chunk);
+        return new DistributionRegistry(
+                registry.name(), URI.create(registry.url()), () -> login, retryingClient(), chunk);
     }
 
     /** The registry as a configured member, without a data centre. */
     public Registries.Member member(StandInRegistry registry) {
         RegistrySpec spec = new RegistrySpec(
                 registry.name(), "", registry.url(), Optional.empty(), Optional.empty(), Optional.empty());
-        return new Registries.Member(spec, client(registry), patient(), () -> LOGIN);
+        return new Registries.Member(spec, client(registry), retryingClient(), () -> LOGIN);
     }
 
-    private RetryingClient patient() {
+    private RetryingClient retryingClient() {
         return new RetryingClient(net.client("us"), time, length -> "a000", RetryPolicy.USUAL);
     }
 

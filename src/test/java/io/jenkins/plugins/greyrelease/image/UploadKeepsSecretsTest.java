@@ -34,7 +34,7 @@ class UploadKeepsSecretsTest {
     private final VirtualTime time = new VirtualTime();
     private final String session = REGISTRY + "/v2/shop/cart/blobs/uploads/1?_state="
             + marks.token("state of an upload") + "&token=" + marks.token("token of an upload");
-    private int asked;
+    private int sessionRequests;
 
     private HttpReply answer(HttpCall call, int status, String location) {
         if (call.method().equals("POST") || call.path().endsWith("/v2/")) {
@@ -43,11 +43,11 @@ class UploadKeepsSecretsTest {
         if (call.method().equals("HEAD")) {
             return HttpReply.of(404);
         }
-        asked++;
-        String words = "no upload at " + location + " for " + call.header("Authorization");
+        sessionRequests++;
+        String message = "no upload at " + location + " for " + call.header("Authorization");
         return status == NO_ANSWER
                 ? HttpReply.BROKEN
-                : HttpReply.of(status, "text/plain", words.getBytes(StandardCharsets.UTF_8))
+                : HttpReply.of(status, "text/plain", message.getBytes(StandardCharsets.UTF_8))
                         .with("Location", location);
     }
 
@@ -67,23 +67,23 @@ class UploadKeepsSecretsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {NO_ANSWER, 302, 400, 401, 403, 404, 416, 500})
-    void anUploadThatIsRefusedWhereItWasToGoOn(int status) {
-        clean(status, session);
-        assertThat(asked).isPositive();
+    void rejectedUploadLeaksNoSecret(int status) {
+        assertNoLeaks(status, session);
+        assertThat(sessionRequests).isPositive();
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {"%s here", "http://[%s", "http://me:%s@nowhere.example/x?token=%s", "ftp://%s", "mailto:%s"})
-    void anUploadThatGoesOnWhereNobodyIs(String place) {
-        clean(500, place.replace("%s", marks.token("token of an upload")));
+    void invalidUploadLocationLeaksNoSecret(String location) {
+        assertNoLeaks(500, location.replace("%s", marks.token("token of an upload")));
     }
 
-    private void clean(int status, String location) {
-        try (Overheard ears = new Overheard()) {
+    private void assertNoLeaks(int status, String location) {
+        try (Overheard capture = new Overheard()) {
             Throwable failed = upload(status, location);
             assertThat(failed).hasMessageContaining("gd9: ");
-            leaks.in("the failure", failed).in("the log", ears.heard());
+            leaks.in("the failure", failed).in("the log", capture.output());
         }
         assertThat(leaks.found()).isEmpty();
     }

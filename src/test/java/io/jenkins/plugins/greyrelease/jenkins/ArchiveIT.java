@@ -24,13 +24,13 @@ import org.junit.jupiter.api.Test;
 /** Reads the plugin's archive as Jenkins will. */
 class ArchiveIT {
     private static final Path ARCHIVE = Path.of("target/grey-release.hpi");
-    private static final String OWN = "WEB-INF/lib/grey-release.jar";
+    private static final String PLUGIN_JAR = "WEB-INF/lib/grey-release.jar";
 
     private static Manifest manifest;
     private static Manifest inner;
     private static final List<String> ENTRIES = new ArrayList<>();
     /** The entries of each jar in {@code WEB-INF/lib}. */
-    private static final Map<String, List<String>> INSIDE = new TreeMap<>();
+    private static final Map<String, List<String>> JAR_ENTRIES = new TreeMap<>();
 
     @BeforeAll
     static void read() throws IOException {
@@ -39,7 +39,7 @@ class ArchiveIT {
             for (JarEntry entry; (entry = archive.getNextJarEntry()) != null; ) {
                 ENTRIES.add(entry.getName());
                 if (entry.getName().endsWith(".jar")) {
-                    INSIDE.put(entry.getName(), jar(entry.getName(), archive));
+                    JAR_ENTRIES.put(entry.getName(), jar(entry.getName(), archive));
                 }
             }
         }
@@ -51,22 +51,22 @@ class ArchiveIT {
         for (JarEntry entry; (entry = jar.getNextJarEntry()) != null; ) {
             entries.add(entry.getName());
         }
-        if (name.equals(OWN)) {
+        if (name.equals(PLUGIN_JAR)) {
             inner = jar.getManifest();
         }
         return entries;
     }
 
     @Test
-    void itIsSmall() throws IOException {
+    void archiveIsSmallerThan12Megabytes() throws IOException {
         assertThat(Files.size(ARCHIVE)).isLessThan(12_000_000);
     }
 
     @Test
-    void itBringsOnlyWhatNoPluginOfJenkinsOffers() {
-        assertThat(INSIDE.keySet())
+    void archiveBundlesOnlyLibrariesThatNoPluginProvides() {
+        assertThat(JAR_ENTRIES.keySet())
                 .containsExactlyInAnyOrder(
-                        OWN,
+                        PLUGIN_JAR,
                         "WEB-INF/lib/aircompressor-2.0.3.jar",
                         "WEB-INF/lib/j2html-1.6.0.jar",
                         "WEB-INF/lib/jems2-2.23.1.jar",
@@ -77,7 +77,7 @@ class ArchiveIT {
     }
 
     @Test
-    void itsLicenceListNamesExactlyTheBundledLibraries() throws IOException {
+    void licenceListNamesExactlyTheBundledLibraries() throws IOException {
         String licences = Files.readString(Path.of("target/plugin/licenses.xml"));
         Stream<String> listed = Pattern.compile(
                         "<l:dependency artifactId=\"(?!grey-release)(.+?)\".* version=\"(.+?)\"")
@@ -85,13 +85,14 @@ class ArchiveIT {
                 .results()
                 .map(each -> "WEB-INF/lib/" + each.group(1) + "-" + each.group(2) + ".jar");
 
-        assertThat(Stream.concat(listed, Stream.of(OWN))).containsExactlyInAnyOrderElementsOf(INSIDE.keySet());
-        assertThat(INSIDE.get(OWN)).contains("META-INF/licenses/LGPL-3.0.txt");
+        assertThat(Stream.concat(listed, Stream.of(PLUGIN_JAR)))
+                .containsExactlyInAnyOrderElementsOf(JAR_ENTRIES.keySet());
+        assertThat(JAR_ENTRIES.get(PLUGIN_JAR)).contains("META-INF/licenses/LGPL-3.0.txt");
     }
 
     @Test
-    void itHasNoClassOfJenkinsAndOfNoApiPlugin() {
-        INSIDE.forEach(
+    void archiveHasNoJenkinsOrApiPluginClasses() {
+        JAR_ENTRIES.forEach(
                 (jar, entries) -> assertThat(entries)
                         .as(jar)
                         .noneMatch(
@@ -102,8 +103,8 @@ class ArchiveIT {
     }
 
     @Test
-    void theCommandAndItsRehearsalsStayOutside() {
-        assertThat(INSIDE.get(OWN))
+    void archiveExcludesTheCommandAndRehearsals() {
+        assertThat(JAR_ENTRIES.get(PLUGIN_JAR))
                 .anyMatch(entry -> entry.startsWith("io/jenkins/plugins/greyrelease/release/"))
                 .noneMatch(entry -> MainClasses.isInCommand(entry.replaceFirst("\\.class$", "")))
                 .noneMatch(entry -> Files.isRegularFile(Path.of("src/cli/resources", entry)));
@@ -111,7 +112,7 @@ class ArchiveIT {
 
     @Test
     void jenkinsFindsExtensionsSymbolsAndTheDescription() {
-        assertThat(INSIDE.get(OWN))
+        assertThat(JAR_ENTRIES.get(PLUGIN_JAR))
                 .contains(
                         "META-INF/annotations/hudson.Extension",
                         "META-INF/services/annotations/org.jenkinsci.Symbol",
@@ -121,17 +122,17 @@ class ArchiveIT {
     }
 
     @Test
-    void itHasTheHelpOfEveryStepAndParameter() {
+    void archiveHasHelpForEveryStepAndParameter() {
         for (StepSpec spec : StepCatalog.all()) {
             String directory = "(?i).*/jenkins/step/" + spec.name() + "Step/";
-            assertThat(INSIDE.get(OWN).stream().filter(entry -> entry.matches(directory + "help.*")))
+            assertThat(JAR_ENTRIES.get(PLUGIN_JAR).stream().filter(entry -> entry.matches(directory + "help.*")))
                     .as(spec.name())
                     .hasSize(1 + spec.parameters().size());
         }
     }
 
     @Test
-    void bothManifestsNameThePluginAndWhatItNeeds() {
+    void bothManifestsNameThePluginAndItsDependencies() {
         for (Manifest each : List.of(manifest, inner)) {
             assertThat(each.getMainAttributes().getValue("Short-Name")).isEqualTo("grey-release");
             assertThat(each.getMainAttributes().getValue("Plugin-Version")).isNotEmpty();

@@ -34,8 +34,8 @@ class BuildsAgreeTest {
     private final Document assembly = read("src/main/plugin/hpi.xml");
 
     @Test
-    void theySayTheSame() {
-        for (String what : List.of(
+    void bothPomsHaveTheSameMetadataAndVersions() {
+        for (String element : List.of(
                 "groupId",
                 "artifactId",
                 "version",
@@ -49,15 +49,15 @@ class BuildsAgreeTest {
                 "properties/aircompressor.version",
                 "properties/protobuf.version",
                 "properties/sonar-ws.version")) {
-            assertThat(text(jenkins, "/project/" + what))
-                    .as(what)
+            assertThat(text(jenkins, "/project/" + element))
+                    .as(element)
                     .isNotEmpty()
-                    .isEqualTo(text(central, "/project/" + what));
+                    .isEqualTo(text(central, "/project/" + element));
         }
     }
 
     @Test
-    void theyNeedTheSamePlugins() {
+    void bothPomsRequireTheSamePlugins() {
         String pinned = text(this.central, "/project/properties/plugin.dependencies");
         Set<String> central = new TreeSet<>();
         for (String each : pinned.split(",")) {
@@ -89,7 +89,7 @@ class BuildsAgreeTest {
     }
 
     @Test
-    void theyBundleTheSameLibraries() {
+    void bothPomsBundleTheSameLibraries() {
         Set<String> bundled = new TreeSet<>();
         for (String each : texts(assembly, "/assembly/dependencySets/dependencySet/includes/include")) {
             bundled.add(each.substring(each.indexOf(':') + 1));
@@ -105,14 +105,14 @@ class BuildsAgreeTest {
     }
 
     @Test
-    void theyGenerateTheSameClients() {
+    void bothPomsGenerateTheSameClients() {
         String generator = "/project/build/plugins/plugin[artifactId='openapi-generator-maven-plugin']";
 
         assertThat(text(jenkins, generator)).isNotEmpty().isEqualTo(text(central, generator));
     }
 
     @Test
-    void theyGenerateTheSameHelpFiles() {
+    void bothPomsGenerateTheSameHelpFiles() {
         String execution = "//plugin[artifactId='maven-antrun-plugin']//execution[id='help-files']";
 
         assertThat(text(jenkins, execution)).isEqualTo(text(central, execution));
@@ -122,7 +122,7 @@ class BuildsAgreeTest {
     }
 
     @Test
-    void theManifestSaysWhatTheBuildSays() throws IOException {
+    void manifestMatchesTheBuild() throws IOException {
         List<String> lines = Files.readAllLines(Path.of("src/main/plugin/MANIFEST.MF"));
 
         assertThat(lines)

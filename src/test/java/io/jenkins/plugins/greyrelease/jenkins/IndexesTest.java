@@ -25,7 +25,7 @@ class IndexesTest {
     private static final Path SYMBOLS =
             Path.of("src/main/resources/META-INF/services/annotations/org.jenkinsci.Symbol");
 
-    private static final JavaClasses OURS = MainClasses.of("io.jenkins.plugins.greyrelease");
+    private static final JavaClasses PLUGIN_CLASSES = MainClasses.of("io.jenkins.plugins.greyrelease");
 
     @Test
     void everySymbolIsInItsIndex() throws IOException {
@@ -34,7 +34,7 @@ class IndexesTest {
 
     @Test
     void everyInitializerIsInItsIndex() throws IOException {
-        List<String> classes = OURS.stream()
+        List<String> classes = PLUGIN_CLASSES.stream()
                 .filter(each -> each.getMethods().stream().anyMatch(m -> m.isAnnotatedWith(Initializer.class)))
                 .map(JavaClass::getName)
                 .sorted()
@@ -64,8 +64,8 @@ class IndexesTest {
     }
 
     @Test
-    void everyExtensionCanBeMadeByJenkins() {
-        for (JavaClass each : OURS) {
+    void everyExtensionHasAPublicDefaultConstructor() {
+        for (JavaClass each : PLUGIN_CLASSES) {
             if (each.isAnnotatedWith(Extension.class)) {
                 assertThat(each.getModifiers()).as(each.getName()).contains(JavaModifier.PUBLIC);
                 assertThat(each.getConstructors())
@@ -82,7 +82,7 @@ class IndexesTest {
      */
     @Test
     void everyGlobalConfigurationHasAForm() {
-        List<JavaClass> all = OURS.stream()
+        List<JavaClass> all = PLUGIN_CLASSES.stream()
                 .filter(each -> each.isAssignableTo(GlobalConfiguration.class))
                 .toList();
         assertThat(all).isNotEmpty().allSatisfy(each -> assertThat(
@@ -91,7 +91,7 @@ class IndexesTest {
     }
 
     private List<String> annotated(Class<? extends java.lang.annotation.Annotation> annotation) {
-        return OURS.stream()
+        return PLUGIN_CLASSES.stream()
                 .filter(each -> each.isAnnotatedWith(annotation))
                 .map(JavaClass::getName)
                 .sorted()

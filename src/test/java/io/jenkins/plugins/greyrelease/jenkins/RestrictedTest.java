@@ -19,7 +19,7 @@ import org.kohsuke.accmod.Restricted;
  * the real classes.
  */
 class RestrictedTest {
-    private static final ArchRule NOTHING_CLOSED = noClasses()
+    private static final ArchRule NO_RESTRICTED_API = noClasses()
             .should()
             .dependOnClassesThat()
             .areAnnotatedWith(Restricted.class)
@@ -31,14 +31,14 @@ class RestrictedTest {
                             .isPresent()));
 
     @Test
-    void nothingOfOursUsesWhatIsClosedToPlugins() {
-        NOTHING_CLOSED.check(MainClasses.of("io.jenkins.plugins.greyrelease.jenkins"));
+    void pluginUsesNoRestrictedApi() {
+        NO_RESTRICTED_API.check(MainClasses.of("io.jenkins.plugins.greyrelease.jenkins"));
     }
 
     @Test
-    void aUseIsFound() {
+    void ruleDetectsAUseOfRestrictedApi() {
         JavaClasses user = new ClassFileImporter().importClasses(User.class, TimeZoneProperty.class);
-        assertThat(NOTHING_CLOSED.evaluate(user).getFailureReport().getDetails())
+        assertThat(NO_RESTRICTED_API.evaluate(user).getFailureReport().getDetails())
                 .isNotEmpty()
                 .allMatch(line -> line.contains("TimeZoneProperty"));
     }

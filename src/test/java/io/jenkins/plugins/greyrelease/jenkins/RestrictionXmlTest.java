@@ -23,7 +23,7 @@ class RestrictionXmlTest {
     }
 
     @Test
-    void oneOfBeforeRegistriesAndApproversSaysWhatItSaid() throws Exception {
+    void restrictionWithoutRegistriesAndApproversKeepsItsMeaning() throws Exception {
         ReleaseRestriction earlier = (ReleaseRestriction) read("""
             <%1$sReleaseRestriction>
               <rules>
@@ -39,7 +39,7 @@ class RestrictionXmlTest {
     }
 
     @Test
-    void whatIsWrittenIsReadAgain() throws Exception {
+    void restrictionsAndApprovalsSurviveAnXmlRoundTrip() throws Exception {
         ReleaseRestriction restriction = new ReleaseRestriction(List.of(new ReleaseRule()));
         restriction.setRegistries("test/shop gd9");
         restriction.setApprovers("Shop Leads, alice");

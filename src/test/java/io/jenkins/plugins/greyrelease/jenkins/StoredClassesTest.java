@@ -24,32 +24,31 @@ class StoredClassesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"classes.txt", "93587392/classes.txt"})
-    void everyClassAndFieldThatIsStoredIsStillThere(String file) throws IOException {
-        List<String> complaints = new ArrayList<>();
+    void everyStoredClassAndFieldStillExists(String file) throws IOException {
+        List<String> problems = new ArrayList<>();
         for (String line : Files.readAllLines(STORED.resolve(file))) {
             if (!line.startsWith("#")) {
                 List<String> words = List.of(line.split(" "));
-                complaints.addAll(complaints(words.get(0), words.subList(1, words.size())));
+                problems.addAll(problems(words.get(0), words.subList(1, words.size())));
             }
         }
-        assertThat(complaints).isEmpty();
+        assertThat(problems).isEmpty();
     }
 
     @Test
-    void aClassOrFieldThatIsGoneIsSaidWithWhatToDo() {
-        assertThat(complaints("jenkins.step.Gone", List.of()))
+    void missingClassOrFieldIsReportedWithARemedy() {
+        assertThat(problems("jenkins.step.Gone", List.of()))
                 .containsExactly(
                         "jenkins.step.Gone is gone or renamed, and running pipelines or configuration of earlier"
                                 + " versions name it: keep the class under this name, at least with its fields and a readResolve()"
                                 + " that returns what takes its place");
-        assertThat(complaints(
-                        "jenkins.step.StepBlock", List.of("body:String", "old:String", "asked:CompletableFuture")))
+        assertThat(problems("jenkins.step.StepBlock", List.of("body:String", "old:String", "asked:CompletableFuture")))
                 .hasSize(3)
                 .allMatch(line -> line.startsWith("jenkins.step.StepBlock: the field "))
                 .allMatch(line -> line.contains("readResolve()"));
     }
 
-    private static List<String> complaints(String name, List<String> fields) {
+    private static List<String> problems(String name, List<String> fields) {
         Class<?> type;
         try {
             type = Class.forName(PACKAGE + name, false, StoredClassesTest.class.getClassLoader());

@@ -95,7 +95,7 @@ class StoredXmlTest {
      */
     @ParameterizedTest
     @ValueSource(strings = {FIRST, SECOND})
-    void everythingThatWasStoredIsReadAndWrittenAgainAsItWas(String name) throws Exception {
+    void storedXmlSurvivesARoundTrip(String name) throws Exception {
         assertThat(stored(name)).hasSizeGreaterThan(10);
         for (Element element : stored(name)) {
             Element again = DocumentBuilderFactory.newInstance()
@@ -109,7 +109,7 @@ class StoredXmlTest {
     }
 
     @Test
-    void theClustersOfTheSystemPageAreThoseThatWereTyped() throws Exception {
+    void storedClustersAreStillConfigured() throws Exception {
         List<ClusterSpec> clusters =
                 all(FIRST, GreyReleaseConfiguration.class).get(0).spec().clusters();
         assertThat(clusters).extracting(ClusterSpec::name).containsExactly("gd9-a", "gd9-b", "nh-a");
@@ -119,7 +119,7 @@ class StoredXmlTest {
     }
 
     @Test
-    void aBuildStepAsksForWhatItAskedFor() throws Exception {
+    void storedBuildStepKeepsItsArguments() throws Exception {
         assertThat(all(FIRST, CanaryBatchBuilder.class)).singleElement().satisfies(builder -> assertThat(
                         builder.getStep().arguments())
                 .isEqualTo(Map.of(
@@ -162,7 +162,7 @@ class StoredXmlTest {
 
     @ParameterizedTest
     @CsvSource({FIRST + ",bob true fine by bob", SECOND + ",'alice true '"})
-    void recordsOfApprovalsAreReadAndWrittenAgainAsTheyWere(String name, String firstVote) throws Exception {
+    void storedApprovalRecordsSurviveARoundTrip(String name, String firstVote) throws Exception {
         List<String> records = stored(name).stream()
                 .flatMap(element -> texts(element).values().stream())
                 .filter(text -> text.startsWith("{\"id\":\"Approval"))

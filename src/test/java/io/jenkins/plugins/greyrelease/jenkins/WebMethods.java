@@ -18,7 +18,7 @@ import org.kohsuke.stapler.StaplerProxy;
  * Finds the methods that Stapler exposes as URLs, using its rules: names, annotations, and the return types of getters.
  */
 final class WebMethods {
-    private static final String OURS = "io.jenkins.plugins.greyrelease.";
+    private static final String PLUGIN_PACKAGE = "io.jenkins.plugins.greyrelease.";
     private static final Pattern NAME = Pattern.compile("(?:do|js)([A-Z].*)");
     private static final Pattern GETTER = Pattern.compile("get([A-Z].*)");
     private static final Set<String> POSTS = Set.of("POST", "RequirePOST");
@@ -35,16 +35,16 @@ final class WebMethods {
     record Found(String name, boolean post, boolean getter) {}
 
     /** Whether this is a concrete, named class. */
-    static boolean isMade(Class<?> type) {
+    static boolean isConcrete(Class<?> type) {
         return !type.isInterface() && !Modifier.isAbstract(type.getModifiers()) && !type.isAnonymousClass();
     }
 
     /** The exposed methods of a class, including those inherited from the plugin's own classes. */
     static List<Found> of(Class<?> type) {
-        boolean hasAddress = ModelObject.class.isAssignableFrom(type) || Descriptor.class.isAssignableFrom(type);
+        boolean hasUrl = ModelObject.class.isAssignableFrom(type) || Descriptor.class.isAssignableFrom(type);
         return Arrays.stream(type.getMethods())
-                .filter(method -> method.getDeclaringClass().getName().startsWith(OURS) && !method.isBridge())
-                .filter(method -> isWeb(method) || hasAddress && leadsOn(method))
+                .filter(method -> method.getDeclaringClass().getName().startsWith(PLUGIN_PACKAGE) && !method.isBridge())
+                .filter(method -> isWeb(method) || hasUrl && isRoutableGetter(method))
                 .map(method -> new Found(
                         name(method),
                         Arrays.stream(method.getAnnotations())
@@ -62,9 +62,9 @@ final class WebMethods {
                                 && !each.getSimpleName().startsWith("DataBound"));
     }
 
-    private static boolean leadsOn(Method method) {
+    private static boolean isRoutableGetter(Method method) {
         Class<?> to = method.getReturnType();
-        boolean ours = to.getName().startsWith(OURS)
+        boolean ours = to.getName().startsWith(PLUGIN_PACKAGE)
                 && (StaplerProxy.class.isAssignableFrom(to)
                         || Arrays.stream(to.getMethods()).anyMatch(WebMethods::isWeb));
         return GETTER.matcher(method.getName()).matches() && (ours || ModelObject.class.isAssignableFrom(to));

@@ -28,7 +28,7 @@ class WebMethodsTest {
     private static final Path VIEWS = Path.of("src/main/resources");
 
     /** These URLs only return data that the page also shows, so browsers and scripts may use GET. */
-    private static final Set<String> READING = Set.of(
+    private static final Set<String> READ_ONLY = Set.of(
             "<run>/grey-release/state",
             "/grey-releases/state",
             "/grey-images/state",
@@ -63,7 +63,7 @@ class WebMethodsTest {
                 all.add(Class.forName(name.replace('/', '.'), false, WebMethodsTest.class.getClassLoader()));
             }
         }
-        return all.stream().filter(WebMethods::isMade).toList();
+        return all.stream().filter(WebMethods::isConcrete).toList();
     }
 
     /** Views are in directories named after their classes. Only the views of actions have their own URL. */
@@ -114,7 +114,7 @@ class WebMethodsTest {
     }
 
     @Test
-    void whatDoesMoreThanReadTakesPost() throws Exception {
+    void everyUrlThatIsNotReadOnlyRequiresPost() throws Exception {
         Set<String> open = new TreeSet<>();
         addresses().forEach((address, guarded) -> {
             // Help is available to anyone who can see the form.
@@ -124,11 +124,11 @@ class WebMethodsTest {
         });
         assertThat(open)
                 .as("annotate others with @POST, or put them on the list if they only read")
-                .isEqualTo(new TreeSet<>(READING));
+                .isEqualTo(new TreeSet<>(READ_ONLY));
     }
 
     @Test
-    void theManualSaysOfEachAddressWhoMayUseIt() throws Exception {
+    void manualDocumentsThePermissionOfEachUrl() throws Exception {
         List<String> documented = documented();
         assertThat(addresses().keySet()).hasSizeGreaterThan(50).allSatisfy(address -> assertThat(documented)
                 .as("docs/jenkins.md, 'Addresses and permissions', has to say once who may use %s", address)
@@ -163,7 +163,7 @@ class WebMethodsTest {
     }
 
     @Test
-    void findsMethodsByNameAndGettersByWhatTheyGive() {
+    void findsMethodsByNameAndGettersByReturnType() {
         assertThat(WebMethods.of(Example.class))
                 .containsExactlyInAnyOrder(
                         new WebMethods.Found("harm", false, false),

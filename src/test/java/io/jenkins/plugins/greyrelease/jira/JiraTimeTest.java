@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class JiraTimeTest {
 
     @Test
-    void timesOfAllJirasAreReadAndWhatIsNoneIsNamed() {
+    void parsesAllOffsetFormatsAndRejectsInvalidTimes() {
         Instant time = Instant.parse("2026-01-05T08:00:03.123Z");
         assertThat(JiraTime.read("2026-01-05T08:00:03.123+0000")).isEqualTo(time);
         assertThat(JiraTime.read("2026-01-05T10:00:03.123+0200")).isEqualTo(time);

@@ -35,8 +35,8 @@ class TicketsTest {
     private final List<String> log = new ArrayList<>();
     private final Disk disk = new Disk();
     private boolean busy;
-    private ControllerProcess life = new ControllerProcess();
-    private Tickets tickets = process();
+    private ControllerProcess process = new ControllerProcess();
+    private Tickets tickets = newTickets();
 
     /** An in-memory store that survives a simulated restart. */
     private static final class Disk implements LinkStore<TicketLink> {
@@ -58,8 +58,8 @@ class TicketsTest {
         }
     }
 
-    private Tickets process() {
-        Scheduler scheduler = life.scheduler(time);
+    private Tickets newTickets() {
+        Scheduler scheduler = process.scheduler(time);
         RetryingClient client = new RetryingClient(
                 new FakeNetwork(scheduler).with(URL, server::handle),
                 scheduler,
@@ -71,18 +71,18 @@ class TicketsTest {
     }
 
     private void restart(Optional<Boolean> success) {
-        life.die();
-        life = new ControllerProcess();
-        tickets = process();
+        process.die();
+        process = new ControllerProcess();
+        tickets = newTickets();
         tickets.resume(run -> success);
     }
 
     private void link() {
-        tickets.link(TicketLink.begin(RUN, "https://jenkins.example/12/", "CHG-1", "Done", "Failed", Map.of()));
+        tickets.link(TicketLink.create(RUN, "https://jenkins.example/12/", "CHG-1", "Done", "Failed", Map.of()));
     }
 
-    private void hear(int number) {
-        tickets.hear(new Notice(
+    private void sendBatchDone(int number) {
+        tickets.onNotice(new Notice(
                 "id" + number,
                 time.now(),
                 Kind.BATCH_DONE,
@@ -101,36 +101,36 @@ class TicketsTest {
     }
 
     @Test
-    void whatHappensStandsInOneCommentAndTheEndMovesTheTicket() {
+    void eventsGoIntoOneCommentAndRunEndTransitionsTicket() {
         link();
-        hear(1);
+        sendBatchDone(1);
         time.advance(Duration.ofMinutes(1));
-        hear(1);
-        hear(2);
-        CompletableFuture<Void> over = tickets.ended(RUN, true, "SUCCESS");
-        time.runUntil(over::isDone, time.elapsed().plus(Duration.ofMinutes(1)));
+        sendBatchDone(1);
+        sendBatchDone(2);
+        CompletableFuture<Void> done = tickets.ended(RUN, true, "SUCCESS");
+        time.runUntil(done::isDone, time.elapsed().plus(Duration.ofMinutes(1)));
         assertThat(comment())
                 .isEqualTo("Run shop/release#12 https://jenkins.example/12/\n"
                         + "2026-01-05 08:00 UTC cart in gd9-a: batch 1 is done\n"
                         + "2026-01-05 08:01 UTC cart in gd9-a: batch 2 is done\n"
                         + "2026-01-05 08:01 UTC the run has ended: SUCCESS\n"
                         + "Grey Release keeps this comment for run shop/release#12");
-        assertThat(server.words().get(0)).startsWith("CHG-1 is 'Done'");
+        assertThat(server.describe().get(0)).startsWith("CHG-1 is 'Done'");
         assertThat(disk.links).isEmpty();
         assertThat(log).isEmpty();
     }
 
     @Test
-    void theLastTransitionGetsTheFieldsThatItAsksFor() {
+    void finalTransitionGetsItsRequiredFields() {
         server.requireResolution();
-        tickets.link(TicketLink.begin(RUN, "", "CHG-1", "Done", "", Map.of("resolution", "Done")));
+        tickets.link(TicketLink.create(RUN, "", "CHG-1", "Done", "", Map.of("resolution", "Done")));
         tickets.ended(RUN, true, "SUCCESS");
         time.advance(Duration.ofMinutes(1));
-        assertThat(server.words().get(0)).startsWith("CHG-1 is 'Done'");
+        assertThat(server.describe().get(0)).startsWith("CHG-1 is 'Done'");
     }
 
     @Test
-    void aLastTransitionThatLacksAFieldIsSaidAtOnceAndNotTriedAgain() {
+    void finalTransitionWithMissingFieldIsLoggedAndNotRetried() {
         server.requireResolution();
         link();
         tickets.ended(RUN, true, "SUCCESS");
@@ -140,18 +140,18 @@ class TicketsTest {
     }
 
     @Test
-    void aRunThatFailsMovesTheTicketWhereFailuresGo() {
+    void failedRunAppliesFailureTransition() {
         link();
         tickets.ended(RUN, false, "ABORTED");
         time.advance(Duration.ofMinutes(1));
-        assertThat(server.words().get(0)).startsWith("CHG-1 is 'Failed'").contains("the run has ended: ABORTED");
+        assertThat(server.describe().get(0)).startsWith("CHG-1 is 'Failed'").contains("the run has ended: ABORTED");
     }
 
     @Test
-    void aStormOfNewsIsWrittenAFewTimesAndItsLastLineAlways() {
+    void burstOfEventsIsBatchedWithoutLosingLastLine() {
         link();
         for (int i = 1; i <= 100; i++) {
-            hear(i);
+            sendBatchDone(i);
             time.advance(Duration.ofMillis(100));
         }
         time.advance(Duration.ofSeconds(10));
@@ -160,39 +160,39 @@ class TicketsTest {
     }
 
     @Test
-    void whatNobodyTiedIsToldNowhere() {
-        hear(1);
+    void eventsOfUnlinkedRunAreIgnored() {
+        sendBatchDone(1);
         time.advance(Duration.ofMinutes(1));
         assertThat(server.comments("CHG-1")).isEmpty();
         assertThat(disk.links).isEmpty();
     }
 
     @Test
-    void aJiraThatIsDownIsToldLaterAndThatIsSaidOnce() {
+    void updatesAreRetriedAfterOutageWhichIsLoggedOnce() {
         link();
         server.down(true);
-        hear(1);
+        sendBatchDone(1);
         time.advance(Duration.ofMinutes(20));
-        hear(2);
+        sendBatchDone(2);
         tickets.ended(RUN, true, "SUCCESS");
         time.advance(Duration.ofMinutes(10));
         server.down(false);
         time.advance(Duration.ofMinutes(6));
         assertThat(comment()).containsSubsequence("batch 1 is done", "batch 2 is done", "the run has ended");
-        assertThat(server.words().get(0)).startsWith("CHG-1 is 'Done'");
+        assertThat(server.describe().get(0)).startsWith("CHG-1 is 'Done'");
         assertThat(log).hasSize(2);
         assertThat(log.get(0)).contains("503", "tried again later");
         assertThat(log.get(1)).isEqualTo(RUN + ": jiraChange: CHG-1 is told again");
     }
 
     @Test
-    void aJiraThatStaysDownIsGivenUpInTheEndAndWhatItMissedIsSaid() {
+    void givesUpAfterLongOutageAndLogsLostUpdates() {
         link();
         server.down(true);
-        hear(1);
-        CompletableFuture<Void> over = tickets.ended(RUN, true, "SUCCESS");
-        time.runUntil(over::isDone, time.elapsed().plus(Duration.ofHours(3)));
-        assertThat(over).isDone();
+        sendBatchDone(1);
+        CompletableFuture<Void> done = tickets.ended(RUN, true, "SUCCESS");
+        time.runUntil(done::isDone, time.elapsed().plus(Duration.ofHours(3)));
+        assertThat(done).isDone();
         assertThat(log.get(log.size() - 1))
                 .contains("given up: CHG-1 was not told: cart in gd9-a: batch 1 is done / the run has ended: SUCCESS")
                 .contains("CHG-1 was not brought to 'Done'");
@@ -200,23 +200,23 @@ class TicketsTest {
     }
 
     @Test
-    void aTransitionThatIsNotAllowedIsSaidAndNotTriedAgain() {
+    void forbiddenTransitionIsLoggedAndNotRetried() {
         server.has("CHG-1", "Open");
         link();
-        CompletableFuture<Void> over = tickets.ended(RUN, true, "SUCCESS");
-        time.runUntil(over::isDone, time.elapsed().plus(Duration.ofMinutes(5)));
-        assertThat(over).isDone();
+        CompletableFuture<Void> done = tickets.ended(RUN, true, "SUCCESS");
+        time.runUntil(done::isDone, time.elapsed().plus(Duration.ofMinutes(5)));
+        assertThat(done).isDone();
         assertThat(log).singleElement().asString().contains("the transition 'Done' of CHG-1 is not allowed from");
         assertThat(comment()).contains("the run has ended: SUCCESS");
     }
 
     @Test
-    void aReleaseThatGoesOnWithoutItsRunIsStillToldOf() {
+    void orphanedReleaseIsStillReported() {
         busy = true;
         link();
         tickets.ended(RUN, false, "ABORTED");
         time.advance(Duration.ofMinutes(3));
-        hear(5);
+        sendBatchDone(5);
         time.advance(Duration.ofMinutes(3));
         assertThat(comment()).containsSubsequence("the run has ended", "batch 5 is done");
         assertThat(disk.links).hasSize(1);
@@ -226,14 +226,14 @@ class TicketsTest {
     }
 
     @Test
-    void aRunThatEndedWhileNobodyLookedIsSettledAfterTheRestart() {
+    void runThatEndedDuringRestartStillTransitionsTicket() {
         link();
-        hear(1);
+        sendBatchDone(1);
         time.advance(Duration.ofMillis(1));
         restart(Optional.of(true));
         time.advance(Duration.ofMinutes(1));
         assertThat(comment()).contains("batch 1 is done", "the run has ended");
-        assertThat(server.words().get(0)).startsWith("CHG-1 is 'Done'");
+        assertThat(server.describe().get(0)).startsWith("CHG-1 is 'Done'");
         assertThat(disk.links).isEmpty();
     }
 
@@ -242,18 +242,18 @@ class TicketsTest {
      * resumed.
      */
     @Test
-    void whoeverComesFirstAfterARestartLosesNothingThatTheTicketIsToBeTold() {
+    void eventsBeforeResumeDoNotLoseStoredLines() {
         server.down(true);
         link();
-        hear(1);
+        sendBatchDone(1);
         time.advance(Duration.ofMillis(1));
-        life.die();
-        life = new ControllerProcess();
-        tickets = process();
+        process.die();
+        process = new ControllerProcess();
+        tickets = newTickets();
 
-        hear(1);
+        sendBatchDone(1);
         link();
-        hear(2);
+        sendBatchDone(2);
         server.down(false);
         tickets.resume(run -> Optional.empty());
         time.advance(Duration.ofMinutes(1));
@@ -266,7 +266,7 @@ class TicketsTest {
     @Test
     void aRenamedJobKeepsItsComment() {
         link();
-        hear(1);
+        sendBatchDone(1);
         time.advance(Duration.ofMinutes(1));
         tickets.renamed("shop/release#", "shop/ship#");
         tickets.ended("shop/ship#12", true, "SUCCESS");
@@ -280,22 +280,23 @@ class TicketsTest {
      * ticket has been transitioned.
      */
     @Property(tries = 30)
-    void theCommentStaysOneAndWhole(@ForAll @Size(min = 1, max = 25) List<@IntRange(max = 6) Integer> acts) {
-        new TicketsTest().goesThrough(acts);
+    void singleCommentStaysCompleteUnderFailures(
+            @ForAll @Size(min = 1, max = 25) List<@IntRange(max = 6) Integer> actions) {
+        new TicketsTest().runScenario(actions);
     }
 
-    private void goesThrough(List<Integer> acts) {
+    private void runScenario(List<Integer> actions) {
         link();
         time.advance(Duration.ofMillis(10));
-        int told = 0;
-        for (int act : acts) {
+        int sent = 0;
+        for (int act : actions) {
             switch (act) {
                 case 0 -> restart(Optional.empty());
                 case 1 -> server.down(true);
                 case 2 -> server.down(false);
                 case 3 -> server.refuse(3);
                 case 4 -> time.advance(Duration.ofSeconds(7));
-                default -> hear(++told);
+                default -> sendBatchDone(++sent);
             }
             time.advance(Duration.ofMillis(15));
         }
@@ -303,14 +304,14 @@ class TicketsTest {
         tickets.ended(RUN, true, "SUCCESS");
         time.advance(Duration.ofMinutes(30));
         List<String> lines = new ArrayList<>();
-        for (int i = 1; i <= told; i++) {
+        for (int i = 1; i <= sent; i++) {
             lines.add("batch " + i + " is done");
         }
         lines.add("the run has ended: SUCCESS");
         assertThat(comment().lines().filter(line -> line.contains(" UTC ")))
                 .extracting(line -> line.replaceFirst(".* UTC (cart in gd9-a: )?", ""))
                 .containsExactlyElementsOf(lines);
-        assertThat(server.words().get(0)).startsWith("CHG-1 is 'Done'");
+        assertThat(server.describe().get(0)).startsWith("CHG-1 is 'Done'");
         assertThat(disk.links).isEmpty();
     }
 }

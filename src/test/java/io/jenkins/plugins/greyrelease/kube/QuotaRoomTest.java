@@ -25,7 +25,7 @@ class QuotaRoomTest {
                 ResourceQuota.class);
     }
 
-    private static List<String> lacks(ResourceQuota quota, PodTemplateSpec template, int extra) {
+    private static List<String> shortfalls(ResourceQuota quota, PodTemplateSpec template, int extra) {
         return QuotaRoom.shortfalls(List.of(quota), template, extra).stream()
                 .map(each ->
                         each.resource() + " " + each.need().stripTrailingZeros().toPlainString())
@@ -33,10 +33,10 @@ class QuotaRoomTest {
     }
 
     @Test
-    void whatIsOverdrawnButNotAskedForForbidsNothing() {
-        assertThat(lacks(quota("hard: {services: 1, pods: 5}", "services: 2, pods: 3"), PLAIN, 2))
+    void exceededQuotaForUnrequestedResourceDoesNotBlock() {
+        assertThat(shortfalls(quota("hard: {services: 1, pods: 5}", "services: 2, pods: 3"), PLAIN, 2))
                 .isEmpty();
-        assertThat(lacks(quota("hard: {services: 1, pods: 5}", "services: 2, pods: 3"), PLAIN, 3))
+        assertThat(shortfalls(quota("hard: {services: 1, pods: 5}", "services: 2, pods: 3"), PLAIN, 3))
                 .containsExactly("pods 3");
     }
 
@@ -50,8 +50,8 @@ class QuotaRoomTest {
             the overhead of its runtime class | containers: [{name: a, resources: {requests: {cpu: 200m}}}], overhead: {cpu: 50m} | 0.25
             what the pod says for itself | containers: [{name: a, resources: {requests: {cpu: 200m}}}], resources: {requests: {cpu: 2}} | 2
             """)
-    void aPodAsksForWhatTheSchedulerCounts(String what, String spec, String need) {
-        assertThat(lacks(quota("hard: {requests.cpu: 100m}", ""), template(spec), 1))
+    void podRequestsAreComputedAsInScheduler(String what, String spec, String need) {
+        assertThat(shortfalls(quota("hard: {requests.cpu: 100m}", ""), template(spec), 1))
                 .as(what)
                 .containsExactly("requests.cpu " + need);
     }
@@ -70,12 +70,12 @@ class QuotaRoomTest {
             """)
     void aScopedQuotaCountsOnlyThePodsInItsScope(String scopes, boolean counts) {
         PodTemplateSpec high = template("priorityClassName: high, containers: [{name: a}]");
-        assertThat(lacks(quota("hard: {pods: 0}, " + scopes, ""), high, 1).isEmpty())
+        assertThat(shortfalls(quota("hard: {pods: 0}, " + scopes, ""), high, 1).isEmpty())
                 .isEqualTo(!counts);
     }
 
     @Test
-    void aLimitRangeFillsInWhatContainersDoNotSay() {
+    void limitRangeFillsInMissingRequestsAndLimits() {
         LimitRange range = YAML.unmarshal("""
                 kind: LimitRange
                 spec: {limits: [{type: Container, defaultRequest: {cpu: 300m, memory: 1Gi}, default: {cpu: 1}}]}
@@ -83,7 +83,7 @@ class QuotaRoomTest {
         PodTemplateSpec partly = template("containers: [{name: a, resources: {limits: {memory: 2Gi}}}, {name: b}]");
         PodTemplateSpec filled = LimitDefaults.fill(partly, List.of(range));
 
-        assertThat(lacks(quota("hard: {requests.cpu: 0, requests.memory: 0, limits.cpu: 0}", ""), filled, 1))
+        assertThat(shortfalls(quota("hard: {requests.cpu: 0, requests.memory: 0, limits.cpu: 0}", ""), filled, 1))
                 .containsExactlyInAnyOrder("requests.cpu 0.6", "requests.memory 3221225472", "limits.cpu 2");
     }
 }

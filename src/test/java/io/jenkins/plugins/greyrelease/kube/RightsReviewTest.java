@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class RightsReviewTest {
-    private static final List<Right> WANTED = List.of(
+    private static final List<Right> REQUIRED = List.of(
             Right.to("get list", Kind.DEPLOYMENT, "to see them"),
             Right.to("create", Kind.POD, "eviction", "to move pods"),
             Right.to("patch", Kind.NODE, "to cordon them"));
@@ -25,18 +25,18 @@ class RightsReviewTest {
     private final VirtualTime time = new VirtualTime();
     private final SplittableRandom random = new SplittableRandom(1);
     private final ApiServer server = new ApiServer("gd9-a", time, random);
-    private int questions;
+    private int requests;
 
     private List<String> missing(String namespace) {
         FaultyCluster port = new FaultyCluster(new SimulatedClusterPort(server, time, random), time, random);
-        port.begin(io.jenkins.plugins.greyrelease.simulator.fault.Fault.always(this::count, null));
-        CompletableFuture<List<Right.Lack>> answer = RightsReview.missing(port, WANTED, namespace);
+        port.start(io.jenkins.plugins.greyrelease.simulator.fault.Fault.always(this::count, null));
+        CompletableFuture<List<Right.Lack>> answer = RightsReview.missing(port, REQUIRED, namespace);
         time.advance(Duration.ofSeconds(1));
-        return answer.join().stream().map(Right.Lack::words).toList();
+        return answer.join().stream().map(Right.Lack::describe).toList();
     }
 
     private boolean count(PortCall call) {
-        questions++;
+        requests++;
         return false;
     }
 
@@ -49,7 +49,7 @@ class RightsReviewTest {
     }
 
     @Test
-    void oneQuestionIsEnoughInANamespace() {
+    void namespaceNeedsOnlyOneRequest() {
         server.rbac()
                 .grant(
                         SimulatedClusterPort.WHO,
@@ -60,11 +60,11 @@ class RightsReviewTest {
                 .containsExactly(
                         "no right to list deployments.apps in namespace shop, needed to see them",
                         "no right to patch nodes, needed to cordon them");
-        assertThat(questions).isEqualTo(1);
+        assertThat(requests).isEqualTo(1);
     }
 
     @Test
-    void aResourceIsNoneOfItsSubresources() {
+    void ruleForResourceDoesNotCoverSubresources() {
         server.rbac()
                 .grant(
                         SimulatedClusterPort.WHO,
@@ -75,16 +75,16 @@ class RightsReviewTest {
     }
 
     @Test
-    void whereTheAnswerIsIncompleteEachRightIsAskedFor() {
+    void incompleteRulesReviewFallsBackToAccessReviews() {
         server.rbac().deny(SimulatedClusterPort.WHO, new Rbac.Rule("list", "deployments", Rbac.ANY));
 
         assertThat(missing("shop"))
                 .containsExactly("no right to list deployments.apps in namespace shop, needed to see them");
-        assertThat(questions).isEqualTo(5);
+        assertThat(requests).isEqualTo(5);
     }
 
     @Test
-    void inAllNamespacesARightInOneIsNotEnough() {
+    void namespacedGrantDoesNotSatisfyClusterWideCheck() {
         server.rbac().grant(SimulatedClusterPort.WHO, "shop", List.of(rule("*", "*", "*")));
 
         assertThat(missing("")).hasSize(3);

@@ -16,7 +16,7 @@ class RoleTest {
     private static final List<String> NO_ROLES = List.of("README.md", "account.yaml", "binding.yaml");
 
     @Test
-    void theExamplesGiveWhatTheTableSaysAndNoMore() {
+    void exampleClusterRolesMatchRoleTableExactly() {
         for (Role role : Role.ALL) {
             assertThat(Granted.role(role.file()).getMetadata().getName()).isEqualTo(role.name());
             assertThat(Granted.listed(Granted.role(role.file()).getRules()))
@@ -36,9 +36,11 @@ class RoleTest {
     }
 
     @Test
-    void everyRightSaysWhatItIsNeededForInWordsThatGoOn() {
-        assertThat(Role.ALL).flatExtracting(Role::rights).extracting(Right::why).allSatisfy(why -> assertThat(why)
-                .matches("(to|for|before|while) [^.]+"));
+    void everyPermissionReasonCompletesTheWordNeeded() {
+        assertThat(Role.ALL)
+                .flatExtracting(Role::rights)
+                .extracting(Right::reason)
+                .allSatisfy(why -> assertThat(why).matches("(to|for|before|while) [^.]+"));
     }
 
     private static SortedSet<String> listed(Role role) {

@@ -18,7 +18,7 @@ class ConfigDiffTest {
     }
 
     @Test
-    void theLinesThatDifferAreShownWithTheirNumbers() {
+    void changedLinesAreShownWithLineNumbers() {
         assertThat(diff("a=1\nb=2\nc=3\n", "a=1\nb=20\nnew=1\nc=3\n"))
                 .containsExactly("a.conf:", "  - 2: b=2", "  + 2: b=20", "  + 3: new=1");
         assertThat(diff("a=1\n", "a=1\n")).isEmpty();
@@ -31,7 +31,7 @@ class ConfigDiffTest {
     }
 
     @Test
-    void filesComeAndGo() {
+    void addedRemovedAndBinaryFilesAreReported() {
         assertThat(ConfigDiff.of(files("a", "1"), files("b", "2"))).containsExactly("a: removed", "b: new", "  + 1: 2");
         ConfigFiles binary = new ConfigFiles(new TreeMap<>(), new TreeMap<>(Map.of("a", "/wAB")));
         ConfigFiles other = new ConfigFiles(new TreeMap<>(), new TreeMap<>(Map.of("a", "/wAC")));
@@ -41,14 +41,14 @@ class ConfigDiffTest {
     }
 
     @Test
-    void aSecretChangesWithoutBeingShown() {
+    void changedSecretIsMasked() {
         assertThat(diff("db.password=hunter2\n", "db.password=hunter3\n"))
                 .containsExactly("a.conf:", "  - 1: db.password=****", "  + 1: db.password=****");
     }
 
     @Test
-    void whatLooksLikeASecretIsHidden() {
-        assertThat(ConfigDiff.shown("""
+    void likelySecretsAreMasked() {
+        assertThat(ConfigDiff.masked("""
                 API_KEY: abc
                 "clientSecret": "abc",
                 url=https://me:abc@db.example/x
@@ -68,8 +68,8 @@ class ConfigDiffTest {
     }
 
     @Test
-    void aSecretOfManyLinesIsHiddenToItsEnd() {
-        assertThat(ConfigDiff.shown("""
+    void multiLineSecretIsFullyMasked() {
+        assertThat(ConfigDiff.masked("""
                 db:
                   password: |
                     one
@@ -100,6 +100,6 @@ class ConfigDiffTest {
     void ordinaryLinesAreShown() {
         String text = "image: harbor.example/shop/cart:2.0\njdbc:postgresql://db-1.example.com:5432/shop\n"
                 + "payment.timeout=5s\n# Grüße\npath=/usr/share/applications/cart-service/";
-        assertThat(ConfigDiff.shown(text)).isEqualTo(text.lines().toList());
+        assertThat(ConfigDiff.masked(text)).isEqualTo(text.lines().toList());
     }
 }

@@ -14,16 +14,16 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ConfigFilesTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private ConfigFiles read() throws IOException {
-        return ConfigFiles.read("conf/", folder);
+        return ConfigFiles.read("conf/", directory);
     }
 
     @Test
-    void textsStayTextsAndTheRestIsBase64() throws IOException {
-        Files.writeString(folder.resolve("cart.properties"), "name=Grüße\r\n");
-        Files.write(folder.resolve("store.p12"), new byte[] {(byte) 0xff, 0, 1});
+    void textFilesStayTextAndBinaryFilesAreBase64() throws IOException {
+        Files.writeString(directory.resolve("cart.properties"), "name=Grüße\r\n");
+        Files.write(directory.resolve("store.p12"), new byte[] {(byte) 0xff, 0, 1});
         ConfigFiles files = read();
         assertThat(files.data()).isEqualTo(Map.of("cart.properties", "name=Grüße\r\n"));
         assertThat(files.binaryData()).isEqualTo(Map.of("store.p12", "/wAB"));
@@ -31,27 +31,27 @@ class ConfigFilesTest {
     }
 
     @Test
-    void theNameSaysTheContent() throws IOException {
-        Files.writeString(folder.resolve("b"), "2");
-        Files.writeString(folder.resolve("a"), "1");
+    void hashDependsOnContent() throws IOException {
+        Files.writeString(directory.resolve("b"), "2");
+        Files.writeString(directory.resolve("a"), "1");
         String before = read().hash();
         assertThat(before).matches("[0-9a-f]{10}").isEqualTo(read().hash());
-        Files.writeString(folder.resolve("a"), "1\n");
+        Files.writeString(directory.resolve("a"), "1\n");
         assertThat(read().hash()).isNotEqualTo(before);
     }
 
     @Test
-    void oneFileIsAFolderOfOne() throws IOException {
-        Path file = Files.writeString(folder.resolve("cart.yaml"), "a: 1");
+    void singleFileIsReadAsOneEntry() throws IOException {
+        Path file = Files.writeString(directory.resolve("cart.yaml"), "a: 1");
         assertThat(ConfigFiles.read("conf/cart.yaml", file).data()).isEqualTo(Map.of("cart.yaml", "a: 1"));
     }
 
     @Test
-    void allThatNoConfigMapTakesIsNamedAtOnce() throws IOException {
-        Files.createDirectory(folder.resolve("db"));
-        Files.writeString(folder.resolve("copy of cart.yaml"), "a: 1");
-        Files.writeString(folder.resolve("..data"), "a: 1");
-        Files.write(folder.resolve("big.bin"), new byte[2 << 20]);
+    void allConfigMapViolationsAreReportedTogether() throws IOException {
+        Files.createDirectory(directory.resolve("db"));
+        Files.writeString(directory.resolve("copy of cart.yaml"), "a: 1");
+        Files.writeString(directory.resolve("..data"), "a: 1");
+        Files.write(directory.resolve("big.bin"), new byte[2 << 20]);
         assertThatThrownBy(this::read)
                 .isInstanceOf(ManifestException.class)
                 .hasMessageContaining("conf/: has the folder db/")
@@ -62,24 +62,24 @@ class ConfigFilesTest {
     }
 
     @Test
-    void exactlyAsMuchAsFitsIsTaken() throws IOException {
-        Files.write(folder.resolve("a"), new byte[(1 << 20) - 1]);
-        Files.write(folder.resolve("b"), new byte[1]);
+    void exactlyOneMebibyteIsAccepted() throws IOException {
+        Files.write(directory.resolve("a"), new byte[(1 << 20) - 1]);
+        Files.write(directory.resolve("b"), new byte[1]);
         assertThat(read().has("a")).isTrue();
-        Files.write(folder.resolve("c"), new byte[1]);
+        Files.write(directory.resolve("c"), new byte[1]);
         assertThatThrownBy(this::read).hasMessageContaining("more than 1 MiB");
     }
 
     @Test
-    void nothingIsNoConfiguration() {
+    void emptyOrMissingDirectoryIsRejected() {
         assertThatThrownBy(this::read).hasMessage("conf/: has no file");
-        assertThatThrownBy(() -> ConfigFiles.read("cnf/", folder.resolve("cnf")))
+        assertThatThrownBy(() -> ConfigFiles.read("cnf/", directory.resolve("cnf")))
                 .isInstanceOf(NoSuchFileException.class)
                 .hasMessage("cnf/");
     }
 
     @Test
-    void filesInFoldersBelowAreRefusedWhereverTheyComeFrom() {
+    void subdirectoriesAreRejectedForInMemoryFilesToo() {
         assertThatThrownBy(() -> ConfigFiles.of("conf/", Map.of("a", bytes("1"), "db/b", bytes(""))))
                 .hasMessageStartingWith("conf/: has the folder db/, and a ConfigMap has none");
     }

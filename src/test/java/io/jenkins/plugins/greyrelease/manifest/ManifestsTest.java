@@ -37,7 +37,7 @@ class ManifestsTest {
     }
 
     @Test
-    void unknownKindsAreKeptAndRemarkedOnce() {
+    void unknownKindsAreKeptAndReportedOnce() {
         Manifests manifests = parse("apiVersion: v1\nkind: PodTemplate\nmetadata: {name: a}\n---\n"
                 + "apiVersion: v1\nkind: PodTemplate\nmetadata: {name: b}\n---\n"
                 + "apiVersion: example.com/v1\nkind: Thing\nmetadata: {name: c}\nspec: {x: 1}\n");
@@ -51,7 +51,7 @@ class ManifestsTest {
     }
 
     @Test
-    void whatKubectlRefusesIsRefusedWithItsLineAndTheWayToWriteIt() {
+    void invalidFieldsAreRejectedWithLineAndCorrection() {
         assertThatThrownBy(() -> parse(deployment("cart")
                         .replace("replicas: 3", "replicas: \"3\"\n  replica: 3")
                         .replace(
@@ -86,7 +86,7 @@ class ManifestsTest {
     }
 
     @Test
-    void labelsOfAnyKindAreTextButTheRestOfItIsItsOwn() {
+    void onlyMetadataOfUnknownKindsIsValidated() {
         assertThat(parse("apiVersion: x.example/v1\nkind: Thing\nmetadata: {name: c}\nspec: {x: 1, X: yes}\n")
                         .others())
                 .hasSize(1);
@@ -95,7 +95,7 @@ class ManifestsTest {
     }
 
     @Test
-    void fileModesAndMergedFieldsAreThoseOfKubectl() {
+    void octalNumbersAndMergeKeysAreParsedLikeKubectl() {
         Deployment deployment = (Deployment) parse(deployment("cart")
                         .replace("  template:", "  template: &t")
                         .replace(
@@ -117,7 +117,7 @@ class ManifestsTest {
     }
 
     @Test
-    void inAFolderWhatNoClusterTakesIsLeftOutAndInAFileOfItsOwnRefused() throws IOException {
+    void unusableFilesAreSkippedInADirectoryButRejectedAlone() throws IOException {
         Files.writeString(directory.resolve("cart.yaml"), deployment("cart"));
         Path kustomization = Files.writeString(directory.resolve("kustomization.yaml"), "resources: [cart.yaml]\n");
         Path values = Files.writeString(directory.resolve("values.yaml"), "image: {tag: 1}\n");
@@ -183,7 +183,7 @@ class ManifestsTest {
     }
 
     @Test
-    void aTemplateOfHelmIsNamedAsSuch() throws IOException {
+    void helmTemplateIsRecognizedInTheError() throws IOException {
         Path templates = Files.createDirectories(directory.resolve("chart/templates"));
         Path file = Files.writeString(
                 templates.resolve("web.yaml"),
@@ -198,13 +198,13 @@ class ManifestsTest {
     }
 
     @Test
-    void aReleaseThatWasBegunWithLooserRulesGoesOnWithThem() {
+    void releaseStartedUnderLenientParsingIsStillReadable() {
         String text =
                 deployment("cart").replace("        image:", "        env: [{name: A, value: 8080}]\n        image:");
 
         assertThatThrownBy(() -> NewDeployment.read("m.yaml", text, "shop", "cart"))
                 .hasMessageContaining("write \"8080\" in quotes");
-        Deployment before = NewDeployment.asReadBefore(text, "shop", "cart").orElseThrow();
+        Deployment before = NewDeployment.readLegacy(text, "shop", "cart").orElseThrow();
         assertThat(before.getMetadata().getNamespace()).isEqualTo("shop");
         assertThat(before.getSpec()
                         .getTemplate()
@@ -218,7 +218,7 @@ class ManifestsTest {
     }
 
     @Test
-    void aKindThatIsMisspeltIsNoOtherKind() {
+    void misspelledKindIsRejected() {
         for (String kind : new String[] {"deployment", "Deploymnet", "Deployment.", "Ｄｅｐｌｏｙｍｅｎｔ"}) {
             assertThatThrownBy(() -> parse(deployment("cart").replace("kind: Deployment", "kind: " + kind)))
                     .hasMessageContaining("apps/v1 has no kind '" + kind + "'");
@@ -226,7 +226,7 @@ class ManifestsTest {
     }
 
     @Test
-    void listsAreTakenApartAndOwnedObjectsLeftToTheirOwners() {
+    void listsAreFlattenedAndOwnedObjectsAreSkipped() {
         Manifests manifests = parse("apiVersion: v1\nkind: List\nitems:\n"
                 + "- {apiVersion: v1, kind: ConfigMap, metadata: {name: a, uid: old, resourceVersion: '7'}}\n"
                 + "- apiVersion: v1\n  kind: Pod\n  metadata: {name: p, ownerReferences: [{kind: ReplicaSet, name: r,"
@@ -251,7 +251,7 @@ class ManifestsTest {
     }
 
     @Test
-    void everythingThatIsWrongIsSaidAtOnceWithItsPlace() {
+    void allProblemsAreReportedTogetherWithPositions() {
         assertThatThrownBy(() -> parse("just text\n---\n" + CONFIG.formatted("a") + "---\nkind: Deployment\n---\n"
                         + deployment("cart").replace("replicas: 3", "replicas: three") + "---\n"
                         + CONFIG.formatted("a")
@@ -268,7 +268,7 @@ class ManifestsTest {
     }
 
     @Test
-    void brokenYamlIsNamedByLineAndColumn() {
+    void invalidYamlIsReportedWithLineAndColumn() {
         assertThatThrownBy(() -> parse(CONFIG.formatted("a") + "---\nkind: [\n"))
                 .hasMessageStartingWith("m.yaml, document 2, line 7, column 1: ");
         assertThatThrownBy(() -> parse(CONFIG.formatted("a") + "kind: Pod\n"))
@@ -277,7 +277,7 @@ class ManifestsTest {
     }
 
     @Test
-    void aliasBombsAndBottomlessNestingAreRefused() {
+    void aliasBombsAndExcessiveNestingAreRejected() {
         StringBuilder bomb = new StringBuilder("a0: &a0 [x, x]\n");
         for (int i = 1; i < 30; i++) {
             bomb.append("a%d: &a%d [*a%d, *a%d]\n".formatted(i, i, i - 1, i - 1));
@@ -288,7 +288,7 @@ class ManifestsTest {
     }
 
     @Test
-    void aHugeFileIsNotReadAtAll() throws IOException {
+    void oversizedFileIsRejected() throws IOException {
         Path file = directory.resolve("huge.yaml");
         Files.write(file, Collections.nCopies(10 * 1024, "#".repeat(1023)));
 
@@ -298,7 +298,7 @@ class ManifestsTest {
     }
 
     @Test
-    void aDirectoryIsLoadedInTheOrderOfItsNames() throws IOException {
+    void directoryIsLoadedInFileNameOrder() throws IOException {
         Files.writeString(directory.resolve("b.yml"), CONFIG.formatted("second"));
         Files.writeString(
                 directory.resolve("a.json"),
@@ -311,7 +311,7 @@ class ManifestsTest {
     }
 
     @Test
-    void whatIsNotThereOrNotTextIsSaid() throws IOException {
+    void missingBinaryAndEmptyInputsAreReported() throws IOException {
         Path binary = Files.write(directory.resolve("x.yaml"), new byte[] {(byte) 0xc3, (byte) 0x28});
         Path empty = Files.createDirectory(directory.resolve("empty"));
 

@@ -138,7 +138,7 @@ class StrategicMergeTest {
         assertThat(apply(lines[0], lines[1])).isEqualTo(JSON.readTree(lines[2]));
     }
 
-    private static final String REFUSED = """
+    private static final String REJECTED = """
         {"volumes":[{"name":"v","configMap":{"name":"c"}}]}
         {"volumes":[{"name":"v","$retainKeys":["name"],"secret":{"secretName":"s"}}]}
         invalid patch format of retainKeys
@@ -158,12 +158,12 @@ class StrategicMergeTest {
         """;
 
     static Stream<String> refused() {
-        return Arrays.stream(REFUSED.strip().split("\n\n"));
+        return Arrays.stream(REJECTED.strip().split("\n\n"));
     }
 
     @ParameterizedTest
     @MethodSource("refused")
-    void refusesWhatTheServerRefuses(String example) {
+    void rejectsPatchesThatTheServerRejects(String example) {
         String[] lines = example.split("\n");
 
         assertThatThrownBy(() -> apply(lines[0], lines[1]))

@@ -32,7 +32,7 @@ class TemplatePatchTest {
     }
 
     @Test
-    void changesWhatItNamesAndLeavesTheRest() {
+    void patchChangesOnlyTheSpecifiedFields() {
         PodTemplateSpec after =
                 of("{metadata: {labels: {tier: null}}, spec: {containers: [{name: cart, env: [{name: LEVEL,"
                                 + " value: debug}]}], volumes: [{name: v, secret: {defaultMode: 0400}}]}}")
@@ -47,7 +47,7 @@ class TemplatePatchTest {
     }
 
     @Test
-    void theSamePatchHasTheSameHashHoweverItIsWritten() {
+    void hashIsIndependentOfFormatting() {
         String yaml = """
                 spec:
                   template:
@@ -62,7 +62,7 @@ class TemplatePatchTest {
     }
 
     @Test
-    void itsImagesAreFoundAndReplaced() {
+    void imagesAreFoundAndReplaced() {
         TemplatePatch patch = of("{spec: {containers: [{name: cart}, {name: proxy, image: 'proxy:2'}],"
                 + " initContainers: [{name: wait, image: 'wait:1'}]}}");
         assertThat(patch.images()).containsExactly("wait:1", "proxy:2");
@@ -87,7 +87,7 @@ class TemplatePatchTest {
             [1]                                         | is a list
             {spec: [                                    | p.yaml, line 1
             """)
-    void saysWhatIsNoSuchPatch(String text, String problem) {
+    void invalidPatchIsRejected(String text, String problem) {
         assertThatThrownBy(() -> TemplatePatch.read("p.yaml", text))
                 .isInstanceOf(ManifestException.class)
                 .hasMessageStartingWith("p.yaml")
@@ -95,7 +95,7 @@ class TemplatePatchTest {
     }
 
     @Test
-    void instructionsInANewItemDoNotStay() {
+    void directivesAreRemovedFromNewItems() {
         PodTemplateSpec after = of("{spec: {containers: [{name: proxy, image: 'proxy:2',"
                         + " $setElementOrder/env: [{name: A}]}]}}")
                 .applied(CART);
@@ -104,7 +104,7 @@ class TemplatePatchTest {
     }
 
     @Test
-    void saysWhatTheServerWouldNotApply() {
+    void patchWithoutMergeKeyIsRejected() {
         assertThatThrownBy(() -> of("{spec: {containers: [{image: 'x:1'}]}}").applied(CART))
                 .isInstanceOf(ManifestException.class)
                 .hasMessageContaining("the API server would not apply it")

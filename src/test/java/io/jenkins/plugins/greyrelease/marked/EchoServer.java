@@ -23,7 +23,7 @@ public final class EchoServer implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final HttpServer server;
-    private final AtomicInteger told = new AtomicInteger();
+    private final AtomicInteger authorizedRequests = new AtomicInteger();
     private volatile Manner manner = Manner.UNAUTHORIZED;
     private volatile String token = "";
 
@@ -56,23 +56,23 @@ public final class EchoServer implements AutoCloseable {
     }
 
     /** Sets the kind of response for later requests. */
-    public void answer(Manner how) {
-        manner = how;
+    public void answer(Manner newManner) {
+        manner = newManner;
     }
 
     /** @param given the token that the token endpoint returns */
-    public void gives(String given) {
+    public void setToken(String given) {
         token = given;
     }
 
     /** The server's host and port. */
-    public String place() {
+    public String hostAndPort() {
         return "127.0.0.1:" + server.getAddress().getPort();
     }
 
     /** The number of requests that had an {@code Authorization} header. */
-    public int told() {
-        return told.get();
+    public int authorizedRequests() {
+        return authorizedRequests.get();
     }
 
     private void answer(HttpExchange exchange) throws IOException {
@@ -80,50 +80,50 @@ public final class EchoServer implements AutoCloseable {
             exchange.getRequestBody().readAllBytes();
             String header = exchange.getRequestHeaders().getFirst("Authorization");
             if (header != null) {
-                told.incrementAndGet();
+                authorizedRequests.incrementAndGet();
             }
-            List<String> known = known(header == null ? "" : header);
-            String words = String.join(" , ", known);
+            List<String> known = encodings(header == null ? "" : header);
+            String echo = String.join(" , ", known);
             switch (manner) {
                 case UNAUTHORIZED -> {
                     exchange.getResponseHeaders().add("WWW-Authenticate", "Basic realm=\"" + known.get(0) + "\"");
-                    say(exchange, 401, "who is " + words + "?");
+                    respond(exchange, 401, "who is " + echo + "?");
                 }
-                case TOKENS -> token(exchange, header, words);
-                case FORBIDDEN -> say(exchange, 403, json(words));
-                case PAGE -> say(exchange, 400, "<html><title>no</title><p>" + page(words) + "</p></html>");
-                case WORDS -> say(exchange, 200, "welcome, " + words);
-                case STRANGE -> say(exchange, 200, json(words));
+                case TOKENS -> token(exchange, header, echo);
+                case FORBIDDEN -> respond(exchange, 403, json(echo));
+                case PAGE -> respond(exchange, 400, "<html><title>no</title><p>" + escapeHtml(echo) + "</p></html>");
+                case WORDS -> respond(exchange, 200, "welcome, " + echo);
+                case STRANGE -> respond(exchange, 200, json(echo));
                 case ELSEWHERE -> {
                     exchange.getResponseHeaders()
-                            .add("Location", "http://" + url(known.get(0)) + "@127.0.0.1:1/?token=" + url(words));
-                    say(exchange, 302, words);
+                            .add("Location", "http://" + url(known.get(0)) + "@127.0.0.1:1/?token=" + url(echo));
+                    respond(exchange, 302, echo);
                 }
-                case TROUBLE -> say(exchange, 500, "no, " + words);
-                case CUT -> cut(exchange, words);
+                case TROUBLE -> respond(exchange, 500, "no, " + echo);
+                case CUT -> cut(exchange, echo);
             }
         }
     }
 
-    private void token(HttpExchange exchange, String header, String words) throws IOException {
+    private void token(HttpExchange exchange, String header, String echo) throws IOException {
         if (exchange.getRequestURI().getPath().equals("/token")) {
-            say(exchange, 200, JSON.writeValueAsString(Map.of("token", token, "expires_in", 300)));
+            respond(exchange, 200, JSON.writeValueAsString(Map.of("token", token, "expires_in", 300)));
             return;
         }
         exchange.getResponseHeaders()
-                .add("WWW-Authenticate", "Bearer realm=\"http://" + place() + "/token\",service=\"it\"");
-        say(exchange, header == null ? 401 : 403, "not for " + words);
+                .add("WWW-Authenticate", "Bearer realm=\"http://" + hostAndPort() + "/token\",service=\"it\"");
+        respond(exchange, header == null ? 401 : 403, "not for " + echo);
     }
 
-    private static void cut(HttpExchange exchange, String words) throws IOException {
-        byte[] bytes = words.getBytes(StandardCharsets.UTF_8);
+    private static void cut(HttpExchange exchange, String echo) throws IOException {
+        byte[] bytes = echo.getBytes(StandardCharsets.UTF_8);
         exchange.sendResponseHeaders(200, bytes.length + 100L);
         exchange.getResponseBody().write(bytes);
         exchange.getResponseBody().flush();
         throw new IOException("the server breaks off");
     }
 
-    private static List<String> known(String header) {
+    private static List<String> encodings(String header) {
         String credentials = header.substring(header.indexOf(' ') + 1);
         List<String> secrets = new ArrayList<>(List.of(credentials));
         if (header.startsWith("Basic ")) {
@@ -138,7 +138,7 @@ public final class EchoServer implements AutoCloseable {
             known.addAll(List.of(
                     each,
                     url(each),
-                    page(each),
+                    escapeHtml(each),
                     each.replace("\\", "\\\\").replace("\"", "\\\""),
                     Base64.getEncoder().encodeToString(bytes),
                     HexFormat.of().formatHex(bytes)));
@@ -146,31 +146,31 @@ public final class EchoServer implements AutoCloseable {
         return known;
     }
 
-    private static String json(String words) throws IOException {
+    private static String json(String echo) throws IOException {
         return JSON.writeValueAsString(Map.of(
                 "kind",
                 "Status",
                 "apiVersion",
                 "v1",
                 "message",
-                words,
+                echo,
                 "reason",
-                words,
+                echo,
                 "errors",
-                List.of(Map.of("code", "DENIED", "message", words)),
+                List.of(Map.of("code", "DENIED", "message", echo)),
                 "errorMessages",
-                List.of(words)));
+                List.of(echo)));
     }
 
     private static String url(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
 
-    private static String page(String text) {
+    private static String escapeHtml(String text) {
         return text.replace("&", "&amp;").replace("<", "&lt;").replace("\"", "&quot;");
     }
 
-    private static void say(HttpExchange exchange, int status, String body) throws IOException {
+    private static void respond(HttpExchange exchange, int status, String body) throws IOException {
         byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
         boolean bare = bytes.length == 0 || exchange.getRequestMethod().equals("HEAD");
         exchange.sendResponseHeaders(status, bare ? -1 : bytes.length);

@@ -25,7 +25,7 @@ import java.util.zip.GZIPInputStream;
 public final class Leaks {
     private final Marks marks;
     private final List<String> found = new ArrayList<>();
-    private long looked;
+    private long searched;
 
     public Leaks(Marks marks) {
         this.marks = marks;
@@ -33,7 +33,7 @@ public final class Leaks {
 
     /** Searches a string. */
     public Leaks in(String where, String text) {
-        looked += text.length();
+        searched += text.length();
         marks.in(text).forEach(each -> found.add(where + ": " + each));
         return this;
     }
@@ -47,12 +47,12 @@ public final class Leaks {
     }
 
     /** Searches the names and contents of all files in a directory, except for the contents of the given files. */
-    public Leaks in(Path folder, Set<String> but) {
-        try (Stream<Path> files = Files.walk(folder)) {
+    public Leaks in(Path directory, Set<String> excluded) {
+        try (Stream<Path> files = Files.walk(directory)) {
             for (Path file : files.sorted().toList()) {
-                String name = folder.relativize(file).toString();
+                String name = directory.relativize(file).toString();
                 in("the name of a file", name);
-                if (Files.isRegularFile(file) && !but.contains(name)) {
+                if (Files.isRegularFile(file) && !excluded.contains(name)) {
                     bytes("file " + name, Files.readAllBytes(file));
                 }
             }
@@ -65,8 +65,8 @@ public final class Leaks {
     private void bytes(String where, byte[] bytes) throws IOException {
         in(where, new String(bytes, StandardCharsets.UTF_8));
         if (bytes.length > 2 && bytes[0] == 0x1f && (bytes[1] & 0xff) == 0x8b) {
-            byte[] open = new GZIPInputStream(new ByteArrayInputStream(bytes)).readAllBytes();
-            in(where + ", unpacked", new String(open, StandardCharsets.UTF_8));
+            byte[] unpacked = new GZIPInputStream(new ByteArrayInputStream(bytes)).readAllBytes();
+            in(where + ", unpacked", new String(unpacked, StandardCharsets.UTF_8));
         }
     }
 
@@ -89,7 +89,7 @@ public final class Leaks {
     }
 
     /** The number of characters searched. */
-    public long looked() {
-        return looked;
+    public long searched() {
+        return searched;
     }
 }

@@ -30,16 +30,16 @@ class LeaksTest {
     private final Leaks leaks = new Leaks(marks);
 
     @Test
-    void whatHasNoSecretInItIsClean() {
+    void outputWithoutSecretsHasNoLeaks() {
         leaks.in("text", "cart 1.2 was released; authorization: Basic ****")
                 .in("failure", new IllegalStateException("no", new IOException("EOF")))
                 .in("other secrets", new Marks(SEED + 1).password("the password"));
         assertThat(leaks.found()).isEmpty();
-        assertThat(leaks.looked()).isPositive();
+        assertThat(leaks.searched()).isPositive();
     }
 
     @Test
-    void aSecretIsFoundHoweverItIsWritten() throws IOException {
+    void secretIsFoundInEveryEncoding() throws IOException {
         byte[] bytes = secret.getBytes(StandardCharsets.UTF_8);
         assertFound(secret);
         assertFound(secret.substring(0, 12));
@@ -56,7 +56,7 @@ class LeaksTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "m", "me", "me:", "robot$release:"})
-    void aSecretIsFoundInTheHeaderOfAnyUser(String before) {
+    void secretIsFoundInBasicAuthHeaderForAnyUsername(String before) {
         byte[] both = (before + secret).getBytes(StandardCharsets.UTF_8);
         assertFound("Basic " + Base64.getEncoder().encodeToString(both));
         assertFound(Base64.getUrlEncoder().withoutPadding().encodeToString(both));
@@ -67,17 +67,18 @@ class LeaksTest {
     }
 
     @Test
-    void whatIsToldOfALeakDoesNotLeak() {
+    void leakReportMasksTheSecret() {
         leaks.in("log", "login failed for me:" + secret);
         assertThat(leaks.found()).singleElement().asString().startsWith("log: as it is: …login failed for me:<SECRET>");
         assertThat(marks.in(leaks.found().toString())).isEmpty();
     }
 
     @Test
-    void aSecretIsFoundInWhateverAnExceptionCameFromAndInWhatWasPutAside() {
-        Exception aside = new Exception("outer");
-        aside.addSuppressed(new Exception("middle", new IOException("bad header " + secret)));
-        assertThat(new Leaks(marks).in("run", aside).found()).anyMatch(each -> each.contains("put aside, its cause"));
+    void secretIsFoundInCausesAndSuppressedExceptions() {
+        Exception withSuppressed = new Exception("outer");
+        withSuppressed.addSuppressed(new Exception("middle", new IOException("bad header " + secret)));
+        assertThat(new Leaks(marks).in("run", withSuppressed).found())
+                .anyMatch(each -> each.contains("put aside, its cause"));
         Exception quiet = new Exception("nothing") {
             @Override
             public String toString() {
@@ -88,7 +89,7 @@ class LeaksTest {
     }
 
     @Test
-    void aSecretIsFoundInAFileItsNameAndWhatIsPackedInIt(@TempDir Path dir) throws IOException {
+    void secretIsFoundInFileContentNameAndGzip(@TempDir Path dir) throws IOException {
         Files.writeString(dir.resolve("credentials"), secret);
         assertThat(new Leaks(marks).in(dir, Set.of("credentials")).found()).isEmpty();
         Files.writeString(dir.resolve("report.html"), "<p>" + secret + "</p>");
@@ -104,14 +105,14 @@ class LeaksTest {
 
     @Test
     @ResourceLock("loggers")
-    void whateverIsLoggedIsHeard() {
-        try (Overheard ears = new Overheard()) {
+    void allLoggerOutputIsCaptured() {
+        try (Overheard capture = new Overheard()) {
             Logger.getLogger("okhttp3.OkHttpClient").finest("sent " + secret);
             LoggerFactory.getLogger("io.fabric8.kubernetes").trace("came {}", marks.token("a token"));
-            assertThat(ears.heard()).contains("sent " + secret, "came " + marks.token("a token"));
+            assertThat(capture.output()).contains("sent " + secret, "came " + marks.token("a token"));
         }
         try (Overheard later = new Overheard()) {
-            assertThat(later.heard()).doesNotContain("sent ");
+            assertThat(later.output()).doesNotContain("sent ");
         }
     }
 }

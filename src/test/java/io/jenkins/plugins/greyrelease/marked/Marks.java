@@ -17,11 +17,11 @@ import java.util.regex.Pattern;
  * secrets. Thread-safe.
  */
 public final class Marks {
-    private static final String DRAWN = "abcdefghijkmnpqrstuvwxyz23456789";
+    private static final String ALPHABET = "abcdefghijkmnpqrstuvwxyz23456789";
     private static final int LENGTH = 12;
     private static final int CODED_BYTES = 3;
 
-    private final String sign;
+    private final String marker;
     private final Map<String, String> values = new LinkedHashMap<>();
     private final List<Form> forms;
 
@@ -30,19 +30,19 @@ public final class Marks {
 
     public Marks(long seed) {
         StringBuilder drawn = new StringBuilder();
-        new Random(seed).ints(LENGTH, 0, DRAWN.length()).forEach(each -> drawn.append(DRAWN.charAt(each)));
-        this.sign = drawn.toString();
-        this.forms = forms(sign);
+        new Random(seed).ints(LENGTH, 0, ALPHABET.length()).forEach(each -> drawn.append(ALPHABET.charAt(each)));
+        this.marker = drawn.toString();
+        this.forms = forms(marker);
     }
 
     /** Returns a secret that is valid in an HTTP header. */
-    public synchronized String token(String what) {
-        return values.computeIfAbsent(what, name -> sign + "." + values.size() + "-" + sign);
+    public synchronized String token(String description) {
+        return values.computeIfAbsent(description, name -> marker + "." + values.size() + "-" + marker);
     }
 
     /** Returns a secret with characters that are escaped in URLs, JSON and HTML. */
-    public synchronized String password(String what) {
-        return values.computeIfAbsent(what, name -> sign + "/+ \"<&'\\%41ü" + values.size() + "=" + sign);
+    public synchronized String password(String description) {
+        return values.computeIfAbsent(description, name -> marker + "/+ \"<&'\\%41ü" + values.size() + "=" + marker);
     }
 
     /** All generated secrets, by description. */
@@ -53,9 +53,9 @@ public final class Marks {
     /** Finds the marker in a string. Each result is an excerpt in which the marker is replaced by a placeholder. */
     List<String> in(String text) {
         List<String> found = new ArrayList<>();
-        String small = text.toLowerCase(Locale.ROOT);
+        String lowerCase = text.toLowerCase(Locale.ROOT);
         for (Form form : forms) {
-            int at = (form.anyCase ? small : text).indexOf(form.text);
+            int at = (form.anyCase ? lowerCase : text).indexOf(form.text);
             if (at >= 0) {
                 found.add(form.name + ": " + around(text, at, form));
             }
@@ -69,21 +69,22 @@ public final class Marks {
         return "…" + drawn.matcher(piece).replaceAll("<SECRET>").replaceAll("\\s+", " ") + "…";
     }
 
-    private static List<Form> forms(String sign) {
-        byte[] bytes = sign.getBytes(StandardCharsets.UTF_8);
+    private static List<Form> forms(String marker) {
+        byte[] bytes = marker.getBytes(StandardCharsets.UTF_8);
         List<Form> forms = new ArrayList<>();
-        forms.add(new Form("as it is", sign, true));
+        forms.add(new Form("as it is", marker, true));
         forms.add(new Form("in hexadecimal digits", HexFormat.of().formatHex(bytes), true));
-        forms.add(new Form("backwards", new StringBuilder(sign).reverse().toString(), true));
+        forms.add(new Form("backwards", new StringBuilder(marker).reverse().toString(), true));
         for (int before = 0; before < CODED_BYTES; before++) {
-            String coded = coded(bytes, before);
+            String coded = base64Digits(bytes, before);
             forms.add(new Form("in Base64", coded, false));
             if (!coded.equals(coded.replace('+', '-').replace('/', '_'))) {
                 forms.add(new Form(
                         "in Base64 for addresses", coded.replace('+', '-').replace('/', '_'), false));
             }
             for (int again = 0; again < CODED_BYTES; again++) {
-                forms.add(new Form("in Base64 of Base64", coded(coded.getBytes(StandardCharsets.UTF_8), again), false));
+                forms.add(new Form(
+                        "in Base64 of Base64", base64Digits(coded.getBytes(StandardCharsets.UTF_8), again), false));
             }
         }
         return List.copyOf(forms);
@@ -93,7 +94,7 @@ public final class Marks {
      * The Base64 digits that depend only on these bytes when the given number of bytes precedes them (RFC 4648, section
      * 4).
      */
-    private static String coded(byte[] bytes, int before) {
+    private static String base64Digits(byte[] bytes, int before) {
         byte[] moved = new byte[before + bytes.length];
         System.arraycopy(bytes, 0, moved, before, bytes.length);
         String digits = Base64.getEncoder().withoutPadding().encodeToString(moved);

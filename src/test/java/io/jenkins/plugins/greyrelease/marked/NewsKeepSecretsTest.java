@@ -80,7 +80,7 @@ class NewsKeepSecretsTest {
     @BeforeAll
     static void serve() throws IOException {
         echo = new EchoServer();
-        echo.gives(MARKS.token("token of a token server"));
+        echo.setToken(MARKS.token("token of a token server"));
         threads = new LiveScheduler(2, failure -> LOG.add("a task failed: " + failure));
         scheduler = new Paced(threads, 1.0 / 60);
     }
@@ -97,13 +97,13 @@ class NewsKeepSecretsTest {
                 : new ServiceLogin.Basic("me", MARKS.password("password of a pager"));
     }
 
-    private static List<Destination> destinations(String place, Function<String, String> secrets) {
+    private static List<Destination> destinations(String hostAndPort, Function<String, String> secrets) {
         FleetSpec fleet = FleetReader.read("fleet.yaml", """
             clusters: [{name: gd9-a}]
             notify:
               - {name: chat, url: 'http://%1$s/chat', secret: hmac, credentials: chat}
               - {name: pager, url: 'http://%1$s/pager', secret: hmac, credentials: pager}
-            """.formatted(place));
+            """.formatted(hostAndPort));
         return new LiveDestinations(
                         HttpClient::newBuilder,
                         NewsKeepSecretsTest::login,
@@ -124,54 +124,54 @@ class NewsKeepSecretsTest {
 
     @ParameterizedTest
     @EnumSource
-    void webhooksThatRepeatWhatTheyAreTold(EchoServer.Manner manner) {
+    void echoingWebhooksLeakNoSecrets(EchoServer.Manner manner) {
         echo.answer(manner);
-        int before = echo.told();
-        List<Destination> all = destinations(echo.place(), NewsKeepSecretsTest::hmac);
-        try (Overheard ears = new Overheard()) {
+        int before = echo.authorizedRequests();
+        List<Destination> all = destinations(echo.hostAndPort(), NewsKeepSecretsTest::hmac);
+        try (Overheard capture = new Overheard()) {
             for (Destination each : all) {
-                Throwable failed =
-                        catchThrowable(() -> NoticeDelivery.tried(each, NOTICE).join());
+                Throwable failed = catchThrowable(
+                        () -> NoticeDelivery.sendOnce(each, NOTICE).join());
                 leaks.in("a destination", each.toString());
                 if (failed != null) {
                     leaks.in(each.name(), failed);
                 }
-                boolean taken = manner == EchoServer.Manner.WORDS || manner == EchoServer.Manner.STRANGE;
-                assertThat(failed == null).as(each.name()).isEqualTo(taken);
+                boolean accepted = manner == EchoServer.Manner.WORDS || manner == EchoServer.Manner.STRANGE;
+                assertThat(failed == null).as(each.name()).isEqualTo(accepted);
             }
-            leaks.in("the log", ears.heard());
+            leaks.in("the log", capture.output());
         }
         assertThat(leaks.found()).isEmpty();
-        assertThat(echo.told()).isGreaterThanOrEqualTo(before + 2);
+        assertThat(echo.authorizedRequests()).isGreaterThanOrEqualTo(before + 2);
     }
 
     @Test
-    void whatIsSaidOfNewsThatAreDropped() throws InterruptedException {
+    void droppedNotificationsLeakNoSecrets() throws InterruptedException {
         echo.answer(EchoServer.Manner.FORBIDDEN);
-        List<Destination> refused = destinations(echo.place(), NewsKeepSecretsTest::hmac);
-        List<Destination> unreadable = destinations(echo.place(), id -> {
+        List<Destination> refused = destinations(echo.hostAndPort(), NewsKeepSecretsTest::hmac);
+        List<Destination> unreadable = destinations(echo.hostAndPort(), id -> {
             throw new IllegalStateException("there are no credentials '" + id + "'");
         });
-        try (Overheard ears = new Overheard()) {
+        try (Overheard capture = new Overheard()) {
             for (List<Destination> each : List.of(refused, unreadable)) {
-                NotificationSender couriers = new NotificationSender(() -> each, scheduler, LOG::add);
-                couriers.hear(NOTICE);
+                NotificationSender sender = new NotificationSender(() -> each, scheduler, LOG::add);
+                sender.onNotice(NOTICE);
                 for (int i = 0; i < each.size(); i++) {
-                    String said = line();
-                    assertThat(said).contains("is dropped");
-                    leaks.in("the log of a courier", said);
+                    String message = line();
+                    assertThat(message).contains("is dropped");
+                    leaks.in("the log of a courier", message);
                 }
             }
-            leaks.in("the log", ears.heard());
+            leaks.in("the log", capture.output());
         }
         assertThat(leaks.found()).isEmpty();
     }
 
     @Test
-    void aWebhookThatNobodyAnswers() {
+    void unreachableWebhookLeaksNoSecrets() {
         for (Destination each : destinations("127.0.0.1:1", NewsKeepSecretsTest::hmac)) {
             Throwable failed =
-                    catchThrowable(() -> NoticeDelivery.tried(each, NOTICE).join());
+                    catchThrowable(() -> NoticeDelivery.sendOnce(each, NOTICE).join());
             assertThat(failed).hasMessageContaining("no connection to 127.0.0.1:1");
             leaks.in(each.name(), failed);
         }
@@ -191,7 +191,7 @@ class NewsKeepSecretsTest {
                 "https://chat.example/x#%s",
                 "me:%s@chat.example"
             })
-    void anAddressWithASecretInItIsRefusedWithoutIt(String url) {
+    void urlWithSecretIsRejectedWithoutLeakingIt(String url) {
         String secret = MARKS.token("secret in an address");
         for (String part : List.of(
                 "notify: [{name: chat, secret: hmac, url: '%s'}]",
@@ -207,15 +207,15 @@ class NewsKeepSecretsTest {
     /** A store that searches each link for secrets instead of saving it. */
     private final class Kept<L> implements LinkStore<L> {
         @Override
-        public void save(L tie) {
+        public void save(L link) {
             synchronized (leaks) {
-                leaks.in("what is kept of a run", tie.toString());
+                leaks.in("what is kept of a run", link.toString());
             }
         }
 
         @Override
-        public void forget(L tie) {
-            save(tie);
+        public void forget(L link) {
+            save(link);
         }
 
         @Override
@@ -226,22 +226,22 @@ class NewsKeepSecretsTest {
 
     @ParameterizedTest
     @EnumSource
-    void commitsOfAGitLabThatRepeatsWhatItIsTold(EchoServer.Manner manner) throws InterruptedException {
+    void echoingGitLabLeaksNoSecrets(EchoServer.Manner manner) throws InterruptedException {
         echo.answer(manner);
-        int before = echo.told();
+        int before = echo.authorizedRequests();
         RetryingClient client =
                 new RetryingClient(HttpClient.newHttpClient(), scheduler, IDS, RetryPolicy.USUAL.once());
-        GitLab gitlab = new GitLab("http://" + echo.place(), () -> login("chat"), client);
+        GitLab gitlab = new GitLab("http://" + echo.hostAndPort(), () -> login("chat"), client);
         Commits commits = new Commits(
                 () -> Optional.of(gitlab),
                 scheduler,
                 new Kept<>(),
-                (run, said) -> LOG.add(run + " " + said),
+                (run, message) -> LOG.add(run + " " + message),
                 run -> false);
-        try (Overheard ears = new Overheard()) {
-            commits.link(CommitLink.begin(RUN, "", "shop/cart", "main", List.of()));
+        try (Overheard capture = new Overheard()) {
+            commits.link(CommitLink.start(RUN, "", "shop/cart", "main", List.of()));
             Optional<Notice.Subject> cart = Optional.of(new Notice.Subject("r1", "cart", "shop", "cart:2.0"));
-            commits.hear(new Notice(
+            commits.onNotice(new Notice(
                     "n2",
                     NOTICE.at(),
                     Kind.CLUSTER_STARTED,
@@ -256,40 +256,40 @@ class NewsKeepSecretsTest {
             assertThat(said).contains("tried again later");
             synchronized (leaks) {
                 leaks.in("the log of a run", said)
-                        .in("what is untold", commits.untold().join().toString())
-                        .in("the log", ears.heard());
+                        .in("what is untold", commits.unreported().join().toString())
+                        .in("the log", capture.output());
             }
         }
         assertThat(leaks.found()).isEmpty();
-        assertThat(echo.told()).isGreaterThan(before);
+        assertThat(echo.authorizedRequests()).isGreaterThan(before);
     }
 
     @ParameterizedTest
     @EnumSource
-    void ticketsOfAJiraThatRepeatsWhatItIsTold(EchoServer.Manner manner) throws InterruptedException {
+    void echoingJiraLeaksNoSecrets(EchoServer.Manner manner) throws InterruptedException {
         echo.answer(manner);
-        int before = echo.told();
+        int before = echo.authorizedRequests();
         RetryingClient client =
                 new RetryingClient(HttpClient.newHttpClient(), scheduler, IDS, RetryPolicy.USUAL.once());
-        Jira jira = new Jira("http://" + echo.place(), () -> login("pager"), client, new KeyedMutex(), false);
+        Jira jira = new Jira("http://" + echo.hostAndPort(), () -> login("pager"), client, new KeyedMutex(), false);
         Tickets tickets = new Tickets(
                 () -> Optional.of(jira),
                 scheduler,
                 new Kept<>(),
-                (run, said) -> LOG.add(run + " " + said),
+                (run, message) -> LOG.add(run + " " + message),
                 run -> false);
-        try (Overheard ears = new Overheard()) {
-            tickets.link(TicketLink.begin(RUN, "", "CHG-1", "Done", "Failed", Map.of()));
-            tickets.hear(NOTICE);
+        try (Overheard capture = new Overheard()) {
+            tickets.link(TicketLink.create(RUN, "", "CHG-1", "Done", "Failed", Map.of()));
+            tickets.onNotice(NOTICE);
             String said = line();
             assertThat(said).contains("tried again later");
             synchronized (leaks) {
                 leaks.in("the log of a run", said)
-                        .in("what is untold", tickets.untold().join().toString())
-                        .in("the log", ears.heard());
+                        .in("what is untold", tickets.unreported().join().toString())
+                        .in("the log", capture.output());
             }
         }
         assertThat(leaks.found()).isEmpty();
-        assertThat(echo.told()).isGreaterThan(before);
+        assertThat(echo.authorizedRequests()).isGreaterThan(before);
     }
 }

@@ -11,15 +11,15 @@ import java.util.logging.SimpleFormatter;
 public final class Overheard implements AutoCloseable {
     private static final Logger ROOT = LogManager.getLogManager().getLogger("");
 
-    private final Level before = ROOT.getLevel();
-    private final StringBuilder heard = new StringBuilder();
-    private final Handler ear = new Ear();
+    private final Level previousLevel = ROOT.getLevel();
+    private final StringBuilder output = new StringBuilder();
+    private final Handler handler = new Ear();
 
     public Overheard() {
-        ear.setLevel(Level.ALL);
-        ROOT.addHandler(ear);
+        handler.setLevel(Level.ALL);
+        ROOT.addHandler(handler);
         ROOT.setLevel(Level.ALL);
-        Slf4jEars.add(heard);
+        Slf4jEars.add(output);
     }
 
     private final class Ear extends Handler {
@@ -28,8 +28,8 @@ public final class Overheard implements AutoCloseable {
         @Override
         public void publish(LogRecord entry) {
             String text = format.format(entry);
-            synchronized (heard) {
-                heard.append(entry.getLoggerName()).append(' ').append(text).append('\n');
+            synchronized (output) {
+                output.append(entry.getLoggerName()).append(' ').append(text).append('\n');
             }
         }
 
@@ -45,16 +45,16 @@ public final class Overheard implements AutoCloseable {
     }
 
     /** The log output so far. */
-    public String heard() {
-        synchronized (heard) {
-            return heard.toString();
+    public String output() {
+        synchronized (output) {
+            return output.toString();
         }
     }
 
     @Override
     public void close() {
-        Slf4jEars.remove(heard);
-        ROOT.setLevel(before);
-        ROOT.removeHandler(ear);
+        Slf4jEars.remove(output);
+        ROOT.setLevel(previousLevel);
+        ROOT.removeHandler(handler);
     }
 }

@@ -30,7 +30,7 @@ class SecretTypesTest {
             "(?i)(.*(token|password|passphrase|secret|authorization)|header|key|kubeconfig|apikey|signature)");
 
     /** Fields that match by name but hold no secret: credentials ids and other kinds of keys. */
-    private static final Pattern NONE = Pattern.compile(".*\\.(FleetSpec\\$ServiceSpec\\.webhookSecret"
+    private static final Pattern NOT_SECRET = Pattern.compile(".*\\.(FleetSpec\\$ServiceSpec\\.webhookSecret"
             + "|(FleetSpec\\$BuildsSpec|BuildsEntry)\\.pullSecret|Ticket\\.key"
             + "|ImageBehaviour\\.secret|(ServiceEntry|SystemEntry|ListenerEntry)\\.\\w+Id)");
 
@@ -67,7 +67,7 @@ class SecretTypesTest {
 
     private static boolean secret(Class<?> owner, String name) {
         return SECRET.matcher(name).matches()
-                && !NONE.matcher(owner.getName() + "." + name).matches();
+                && !NOT_SECRET.matcher(owner.getName() + "." + name).matches();
     }
 
     private static boolean isText(RecordComponent part) {
@@ -86,15 +86,15 @@ class SecretTypesTest {
     @Test
     void noRecordPrintsItsSecrets() throws ReflectiveOperationException {
         Leaks leaks = new Leaks(marks);
-        List<String> looked = new ArrayList<>();
+        List<String> checked = new ArrayList<>();
         for (Class<?> type : CODE) {
             if (holdsSecret(type)) {
-                looked.add(type.getSimpleName());
+                checked.add(type.getSimpleName());
                 leaks.in(type.getName(), filled(type).toString());
             }
         }
         assertThat(leaks.found()).isEmpty();
-        assertThat(looked)
+        assertThat(checked)
                 .contains("Basic", "Bearer", "Token", "Certificate", "Connection", "ApiEndpoint", "RegistryAccount");
     }
 
@@ -105,7 +105,7 @@ class SecretTypesTest {
         for (int i = 0; i < parts.length; i++) {
             values[i] = secret(type, parts[i].getName()) && isText(parts[i])
                     ? marked(parts[i])
-                    : nothing(parts[i].getType());
+                    : dummyValue(parts[i].getType());
         }
         Constructor<?> constructor = type.getDeclaredConstructor(types);
         constructor.setAccessible(true);
@@ -117,7 +117,7 @@ class SecretTypesTest {
         return part.getType() == String.class ? value : Optional.of(value);
     }
 
-    private Object nothing(Class<?> type) throws ReflectiveOperationException {
+    private Object dummyValue(Class<?> type) throws ReflectiveOperationException {
         if (type.isRecord()) {
             return filled(type);
         }
@@ -142,7 +142,7 @@ class SecretTypesTest {
     }
 
     @Test
-    void nothingThatIsWrittenToDiskHasAPlainSecret() {
+    void noPersistedClassHasAPlainTextSecret() {
         List<String> written = CODE.stream()
                 .filter(type -> Serializable.class.isAssignableFrom(type)
                         || type.getName().startsWith(PACKAGE + "jenkins."))

@@ -18,17 +18,17 @@ import org.slf4j.spi.SLF4JServiceProvider;
  * of every logger.
  */
 public final class Slf4jEars implements SLF4JServiceProvider {
-    private static final List<StringBuilder> EARS = new CopyOnWriteArrayList<>();
+    private static final List<StringBuilder> SINKS = new CopyOnWriteArrayList<>();
 
     private final IMarkerFactory markers = new BasicMarkerFactory();
     private final MDCAdapter context = new NOPMDCAdapter();
 
-    static void add(StringBuilder ear) {
-        EARS.add(ear);
+    static void add(StringBuilder sink) {
+        SINKS.add(sink);
     }
 
-    static void remove(StringBuilder ear) {
-        EARS.removeIf(each -> each == ear);
+    static void remove(StringBuilder sink) {
+        SINKS.removeIf(each -> each == sink);
     }
 
     @Override
@@ -68,9 +68,9 @@ public final class Slf4jEars implements SLF4JServiceProvider {
                 Level level, Marker marker, String pattern, Object[] arguments, Throwable thrown) {
             String text =
                     name + ' ' + level + ' ' + MessageFormatter.basicArrayFormat(pattern, arguments) + ' ' + thrown;
-            for (StringBuilder ear : EARS) {
-                synchronized (ear) {
-                    ear.append(text).append('\n');
+            for (StringBuilder sink : SINKS) {
+                synchronized (sink) {
+                    sink.append(text).append('\n');
                 }
             }
         }
@@ -82,27 +82,27 @@ public final class Slf4jEars implements SLF4JServiceProvider {
 
         @Override
         public boolean isTraceEnabled() {
-            return !EARS.isEmpty();
+            return !SINKS.isEmpty();
         }
 
         @Override
         public boolean isDebugEnabled() {
-            return !EARS.isEmpty();
+            return !SINKS.isEmpty();
         }
 
         @Override
         public boolean isInfoEnabled() {
-            return !EARS.isEmpty();
+            return !SINKS.isEmpty();
         }
 
         @Override
         public boolean isWarnEnabled() {
-            return !EARS.isEmpty();
+            return !SINKS.isEmpty();
         }
 
         @Override
         public boolean isErrorEnabled() {
-            return !EARS.isEmpty();
+            return !SINKS.isEmpty();
         }
     }
 }

@@ -29,13 +29,13 @@ public final class DebianPrometheus implements AutoCloseable {
      * Starts the server and waits until it is ready.
      *
      * @param programs the directory of {@code prometheus} and {@code promtool}
-     * @param folder the directory for the server's data
+     * @param directory the directory for the server's data
      * @param history samples in the OpenMetrics format
      */
-    public static DebianPrometheus start(Path programs, Path folder, Path history)
+    public static DebianPrometheus start(Path programs, Path directory, Path history)
             throws IOException, InterruptedException {
-        Path data = folder.resolve("data");
-        Path log = folder.resolve("log");
+        Path data = directory.resolve("data");
+        Path log = directory.resolve("log");
         Process importer = new ProcessBuilder(
                         programs.resolve("promtool").toString(),
                         "tsdb",
@@ -51,7 +51,7 @@ public final class DebianPrometheus implements AutoCloseable {
         if (importer.waitFor() != 0) {
             throw new IOException("promtool does not take the history: " + Files.readString(log));
         }
-        Path config = Files.writeString(folder.resolve("prometheus.yml"), "global: {}\n");
+        Path config = Files.writeString(directory.resolve("prometheus.yml"), "global: {}\n");
         String address;
         try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             address = "127.0.0.1:" + free.getLocalPort();

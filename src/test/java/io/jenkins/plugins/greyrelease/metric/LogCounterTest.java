@@ -40,7 +40,7 @@ class LogCounterTest {
     }
 
     @Test
-    void linesOfOneSecondAreOneEvent() {
+    void matchesInTheSameSecondCountOnce() {
         LogCounter counter = counter("Exception");
         time.advance(Duration.ofSeconds(10));
         line("java.lang.IllegalStateException: broken");
@@ -53,7 +53,7 @@ class LogCounterTest {
     }
 
     @Test
-    void aLogThatBreaksOffIsReadAgainAndTheTimeBetweenDoesNotCount() {
+    void closedLogIsReopenedAndTheGapIsNotCounted() {
         LogCounter counter = counter("ERROR");
         time.advance(Duration.ofSeconds(10));
         line("ERROR");
@@ -66,7 +66,7 @@ class LogCounterTest {
     }
 
     @Test
-    void aFloodIsReadUpToALimitAndStillCounts() {
+    void logFloodIsCountedUpToTheCharacterLimit() {
         LogCounter counter = counter("ERROR");
         String text = "ERROR " + "x".repeat(1_000_000);
         for (int second = 0; second < 30; second++) {
@@ -77,15 +77,15 @@ class LogCounterTest {
     }
 
     @Test
-    void whatIsInTheWayIsSaid() {
+    void forbiddenLogAndSlowPatternAreReported() {
         LogCounter counter = counter("ERROR");
         readers.get(0)
                 .closed(Optional.of(new KubeException(
                         "gd9-a", "read the log of pod/cart-1", KubeException.Reason.FORBIDDEN, 403, "no")));
-        assertThat(counter.trouble().orElseThrow()).hasMessageContaining("read the log of pod/cart-1");
+        assertThat(counter.failure().orElseThrow()).hasMessageContaining("read the log of pod/cart-1");
         LogCounter slow = counter("a*a*a*a*b");
         line("a".repeat(500));
-        assertThat(slow.trouble().orElseThrow())
+        assertThat(slow.failure().orElseThrow())
                 .hasMessage("the pattern a*a*a*a*b takes too long; write a simpler one");
     }
 }

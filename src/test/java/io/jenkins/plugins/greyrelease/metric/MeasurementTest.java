@@ -27,7 +27,7 @@ class MeasurementTest {
     }
 
     @Test
-    void whatPodsCountedInTheirFirstMinuteIsLeftOut() {
+    void countsOfAPodsFirstMinuteAreIgnored() {
         after(0, Map.of(OLD, count(5000, 50)));
         after(60, Map.of(OLD, count(5600, 56), NEW, count(100, 40)));
         after(90, Map.of(OLD, count(5900, 59), NEW, count(400, 44)));
@@ -38,7 +38,7 @@ class MeasurementTest {
     }
 
     @Test
-    void aPodThatCouldNotBeAskedOnceGoesOnFromWhatItHadCounted() {
+    void podContinuesFromItsLastCountAfterAMissedScrape() {
         after(0, Map.of(OLD, count(1_000_000, 900)));
         after(60, Map.of(OLD, count(1_000_100, 901)));
         after(90, Map.of());
@@ -46,7 +46,7 @@ class MeasurementTest {
     }
 
     @Test
-    void versionsWhoseCountersMoveInTurnAreComparedToo() {
+    void versionsWithAlternatingCounterUpdatesAreCompared() {
         for (int look = 0; look < 20; look++) {
             int oldMoves = look / 2;
             int newMoves = (look + 1) / 2;
@@ -56,7 +56,7 @@ class MeasurementTest {
     }
 
     @Test
-    void whatBreaksForBothVersionsIsSeldomAnAlarm() {
+    void outageOfBothVersionsRarelyRaisesAnAlarm() {
         long seed = 5;
         SplittableRandom random = new SplittableRandom(seed);
         int alarms = 0;
@@ -77,12 +77,12 @@ class MeasurementTest {
     }
 
     /** Readings a minute apart, with these counts per minute. */
-    private Conclusion steady(int readings, PodCount old, PodCount fresh) {
+    private Conclusion steady(int readings, PodCount old, PodCount canary) {
         measured = Measurement.with(RateComparison.of(0.01, 1));
         for (int i = 0; i < readings; i++) {
             after(
                     60 * i,
-                    Map.of(OLD, count(old.all() * i, old.bad() * i), NEW, count(fresh.all() * i, fresh.bad() * i)));
+                    Map.of(OLD, count(old.all() * i, old.bad() * i), NEW, count(canary.all() * i, canary.bad() * i)));
         }
         return measured.conclusion(200);
     }
@@ -136,7 +136,7 @@ class MeasurementTest {
     }
 
     @Test
-    void aSilentOldVersionIsIdleOnlyIfItIsNotMeantToServe() {
+    void oldVersionWithoutRequestsIsIdleOnlyIfNotExpectedToServe() {
         traffic(OldVersion.SERVING, Optional.empty());
         assertThat(steady(8, count(0, 0), count(900, 0))).isEqualTo(Conclusion.TOO_FEW);
         traffic(OldVersion.UNKNOWN, Optional.empty());
@@ -144,7 +144,7 @@ class MeasurementTest {
     }
 
     @Test
-    void probesOfAnIdleOldVersionAreNotItsMeasurement() {
+    void probesOfAnIdleOldVersionAreNotCompared() {
         traffic(OldVersion.IDLE, Optional.of(new Baseline(30_000, 600, 1)));
         assertThat(steady(8, count(300, 0), count(9000, 180))).isEqualTo(Conclusion.GOOD);
         assertThat(measured.baselines(200)).isEmpty();
@@ -187,7 +187,7 @@ class MeasurementTest {
     }
 
     @Test
-    void aContainerThatWasStartedAgainCountsFromZero() {
+    void restartedContainerCountsFromZero() {
         after(0, Map.of(NEW, count(1000, 0)));
         after(60, Map.of(NEW, count(2000, 2)));
         assertThat(after(90, Map.of(NEW, count(30, 5)))).isEqualTo(new VersionCounts(30, 5, 0, 0));

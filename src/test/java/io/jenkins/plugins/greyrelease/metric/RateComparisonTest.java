@@ -15,7 +15,7 @@ class RateComparisonTest {
     /** At a false alarm rate of 1 %, 1,000 releases have more than 21 alarms once in 1,000 runs. */
     private static final int BOUND = 21;
 
-    private static final int LOOKS = 60;
+    private static final int EVALUATIONS = 60;
 
     private static long bad(SplittableRandom random, long requests, double rate) {
         long bad = 0;
@@ -26,13 +26,17 @@ class RateComparisonTest {
     }
 
     private static VersionCounts interval(SplittableRandom random, double stable, double canary, int share) {
-        long fresh = random.nextLong(share, 3L * share);
-        long old = random.nextLong(200, 600);
-        return new VersionCounts(fresh, bad(random, fresh, canary), old, bad(random, old, stable));
+        long canaryRequests = random.nextLong(share, 3L * share);
+        long stableRequests = random.nextLong(200, 600);
+        return new VersionCounts(
+                canaryRequests,
+                bad(random, canaryRequests, canary),
+                stableRequests,
+                bad(random, stableRequests, stable));
     }
 
     @Test
-    void countsAsTheWorkedExampleSays() {
+    void likelihoodRatioMatchesTheWorkedExample() {
         RateComparison test = RateComparison.of(FALSE_ALARMS, 1)
                 .with(both(new VersionCounts(50, 5, 50, 0)))
                 .with(both(new VersionCounts(50, 5, 50, 0)));
@@ -42,13 +46,13 @@ class RateComparisonTest {
 
     @ParameterizedTest
     @CsvSource({"0.01, 20", "0.2, 20", "0.05, 300"})
-    void anEqualVersionIsSeldomStoppedHoweverOftenOneLooks(double rate, int share) {
+    void equalVersionRarelyFailsDespiteRepeatedEvaluation(double rate, int share) {
         long seed = 20261222;
         SplittableRandom random = new SplittableRandom(seed);
         int alarms = 0;
         for (int release = 0; release < RELEASES; release++) {
             RateComparison test = RateComparison.of(FALSE_ALARMS, 1);
-            for (int look = 0; look < LOOKS && !test.isWorse(); look++) {
+            for (int evaluation = 0; evaluation < EVALUATIONS && !test.isWorse(); evaluation++) {
                 test = test.with(both(interval(random, rate, rate, share)));
             }
             alarms += test.isWorse() ? 1 : 0;
@@ -63,7 +67,7 @@ class RateComparisonTest {
         int stopped = 0;
         for (int release = 0; release < 200; release++) {
             RateComparison test = RateComparison.of(FALSE_ALARMS, 1);
-            for (int look = 0; look < LOOKS && !test.isWorse(); look++) {
+            for (int evaluation = 0; evaluation < EVALUATIONS && !test.isWorse(); evaluation++) {
                 test = test.with(both(interval(random, 0.02, 0.04, 100)));
             }
             stopped += test.isWorse() ? 1 : 0;
@@ -72,7 +76,7 @@ class RateComparisonTest {
     }
 
     @Test
-    void noIntervalAloneDecidesAndTwoCan() {
+    void oneIntervalCannotFailAVersionButTwoCan() {
         for (double falseAlarms : new double[] {0.01, 0.05, 0.2}) {
             VersionCounts broken = new VersionCounts(1000, 1000, 1000, 0);
             RateComparison once = RateComparison.of(falseAlarms, 1).with(both(broken));
@@ -82,11 +86,11 @@ class RateComparisonTest {
     }
 
     @Test
-    void whatIsToleratedIsNoAlarm() {
+    void rateWithinToleranceRaisesNoAlarm() {
         SplittableRandom random = new SplittableRandom(3);
         RateComparison strict = RateComparison.of(FALSE_ALARMS, 1);
         RateComparison lenient = RateComparison.of(FALSE_ALARMS, 2);
-        for (int look = 0; look < LOOKS; look++) {
+        for (int evaluation = 0; evaluation < EVALUATIONS; evaluation++) {
             VersionCounts interval = interval(random, 0.02, 0.035, 200);
             strict = strict.with(both(interval));
             lenient = lenient.with(both(interval));

@@ -28,7 +28,7 @@ public record RecordedRelease(String namespace, List<List<Sample>> samples) {
     private static final int STABLE = 3;
     private static final int SCRAPE = 15;
     private static final int LONGEST_OUTAGE = 90;
-    private static final double FEWEST_OUTAGE_ERRORS = 0.2;
+    private static final double MIN_OUTAGE_ERROR_RATE = 0.2;
     private static final int BEFORE = 20;
     private static final int WARM_UP = 30;
     private static final double WARM_UP_ERRORS = 0.3;
@@ -74,23 +74,24 @@ public record RecordedRelease(String namespace, List<List<Sample>> samples) {
         boolean outage = random.nextBoolean();
         int from = outage ? random.nextInt((int) length.toSeconds()) : Integer.MAX_VALUE;
         int to = outage ? from + random.nextInt(5, LONGEST_OUTAGE) : from;
-        Weather weather = new Weather(errors, worse, requests, from, to, random.nextDouble(FEWEST_OUTAGE_ERRORS, 1));
+        Weather conditions =
+                new Weather(errors, worse, requests, from, to, random.nextDouble(MIN_OUTAGE_ERROR_RATE, 1));
         int seconds = (int) length.plus(overtime).toSeconds();
         List<List<Sample>> samples = new ArrayList<>();
         for (int pod = 0; pod <= STABLE; pod++) {
-            samples.add(pod(random, weather, pod == STABLE, seconds));
+            samples.add(pod(random, conditions, pod == STABLE, seconds));
         }
         return new RecordedRelease(namespace, samples);
     }
 
-    private static List<Sample> pod(SplittableRandom random, Weather weather, boolean canary, int length) {
-        int moment = random.nextInt(SCRAPE);
+    private static List<Sample> pod(SplittableRandom random, Weather conditions, boolean canary, int length) {
+        int scrapeOffset = random.nextInt(SCRAPE);
         List<Sample> samples = new ArrayList<>();
         long all = canary ? 0 : random.nextLong(1_000_000);
-        long bad = Math.round(all * weather.errors());
+        long bad = Math.round(all * conditions.errors());
         for (int second = -BEFORE; second <= length; second++) {
-            double share = canary && second < WARM_UP - BEFORE ? WARM_UP_ERRORS : weather.share(second, canary);
-            double load = weather.load(second);
+            double share = canary && second < WARM_UP - BEFORE ? WARM_UP_ERRORS : conditions.share(second, canary);
+            double load = conditions.load(second);
             // Approximates a Poisson process: many callers, each with a small probability of calling in this second.
             for (int caller = 0; caller < 10 * load; caller++) {
                 if (random.nextInt(10) == 0) {
@@ -98,7 +99,7 @@ public record RecordedRelease(String namespace, List<List<Sample>> samples) {
                     bad += random.nextDouble() < share ? 1 : 0;
                 }
             }
-            if (Math.floorMod(second, SCRAPE) == moment) {
+            if (Math.floorMod(second, SCRAPE) == scrapeOffset) {
                 samples.add(new Sample(second, all, bad));
             }
         }

@@ -10,7 +10,7 @@ class VersionPodNamesTest {
     }
 
     @Test
-    void podsOfBothVersionsAreThoseOfTheAppAndOfEarlierReleases() {
+    void patternMatchesOnlyPodsOfBothVersionsOfTheApp() {
         String pattern = names("cart.v1").pattern();
         assertThat("cart.v1-79445f78d9-abcde").matches(pattern);
         assertThat("cart.v1-l3zo4-79445f78d9-abcde").matches(pattern);
@@ -20,14 +20,14 @@ class VersionPodNamesTest {
     }
 
     @Test
-    void theNewOnesAreToldByTheirHash() {
+    void newPodsAreIdentifiedByHash() {
         VersionPodNames names = names("cart");
         assertThat("cart-x7f2a-86b9c8f58f-abcde").matches(names.pattern(true));
         assertThat("cart-l3zo4-79445f78d9-abcde").doesNotMatch(names.pattern(true));
     }
 
     @Test
-    void longNamesLoseTheirEndAsInKubernetes() {
+    void longNamesAreTruncatedAsInKubernetes() {
         String app = "a".repeat(45);
         String pod = (app + "-x7f2a-86b9c8f58f-").substring(0, 58) + "abcde";
         assertThat(pod).matches(names(app).pattern());

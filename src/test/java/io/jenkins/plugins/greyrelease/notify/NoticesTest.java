@@ -25,7 +25,7 @@ class NoticesTest {
             "check of batch 1\npassed");
 
     @Test
-    void theBodyIsWhatTheDocumentationShows() {
+    void bodyMatchesTheDocumentation() {
         assertThat(new String(NoticeJson.body(BATCH), StandardCharsets.UTF_8))
                 .isEqualTo("{\"version\":1,\"id\":\"shop/cart/4fk2s/batch-done/gd9-a/1\",\"event\":\"batch-done\","
                         + "\"at\":\"2026-11-21T20:15:04Z\",\"text\":\"check of batch 1 passed\","
@@ -37,7 +37,7 @@ class NoticesTest {
     }
 
     @Test
-    void whatHasNothingToSayIsLeftOut() {
+    void emptyFieldsAreOmitted() {
         Notice bare = new Notice(
                 "x",
                 BATCH.at(),
@@ -56,7 +56,7 @@ class NoticesTest {
 
     /** The receiver needs these fields to vote through the run's REST API. */
     @Test
-    void anOpenApprovalIsNamed() {
+    void bodyIncludesAnOpenApproval() {
         Notice asked = new Notice(
                 "x",
                 BATCH.at(),
@@ -75,7 +75,7 @@ class NoticesTest {
 
     /** The expected value comes from {@code printf '1700000000.{"version":1}' | openssl dgst -sha256 -hmac s3cret}. */
     @Test
-    void theSignatureIsThatOfOpenssl() {
+    void signatureMatchesOpenssl() {
         byte[] body = "{\"version\":1}".getBytes(StandardCharsets.UTF_8);
         Instant at = Instant.ofEpochSecond(1_700_000_000).plusMillis(900);
         assertThat(Signature.of("s3cret", at, body)).isEqualTo("t=1700000000,v1=" + Signature.EXAMPLE);
@@ -84,21 +84,21 @@ class NoticesTest {
     }
 
     @Test
-    void aFleetCanNameEveryEventButTheTest() {
-        List<String> words = Arrays.stream(Kind.values())
+    void fleetCanSubscribeToEveryEventExceptTest() {
+        List<String> names = Arrays.stream(Kind.values())
                 .filter(kind -> kind != Kind.TEST)
                 .map(Kind::word)
                 .toList();
-        assertThat(NotifySpec.EVENTS).isEqualTo(words);
-        assertThat(words)
+        assertThat(NotifySpec.EVENTS).isEqualTo(names);
+        assertThat(names)
                 .allSatisfy(
                         word -> assertThat(Kind.of(word).orElseThrow().word()).isEqualTo(word));
         assertThat(Kind.of("batch")).isEmpty();
     }
 
     @Test
-    void aLongTextIsCutToOneLine() {
-        Notice long_ = new Notice(
+    void longTextIsTruncatedToOneLine() {
+        Notice longNotice = new Notice(
                 "x",
                 BATCH.at(),
                 Kind.FAILED,
@@ -109,7 +109,7 @@ class NoticesTest {
                 0,
                 "",
                 "a\tb\n".repeat(2_000));
-        assertThat(long_.text())
+        assertThat(longNotice.text())
                 .hasSize(2_001)
                 .startsWith("a b a b")
                 .endsWith("…")

@@ -33,7 +33,7 @@ class NotificationSenderTest {
     private final List<String> log = new ArrayList<>();
     private final StandInReceiver receiver = new StandInReceiver("s3cret", time, line -> {});
     /** Canned responses that replace the receiver's own, one per request. */
-    private final Deque<HttpReply> answers = new ArrayDeque<>();
+    private final Deque<HttpReply> cannedResponses = new ArrayDeque<>();
 
     private final List<HttpCall> calls = new ArrayList<>();
     private final FakeNetwork sites = new FakeNetwork(time)
@@ -47,7 +47,7 @@ class NotificationSenderTest {
 
     private HttpReply answer(HttpCall call) {
         calls.add(call);
-        return answers.isEmpty() ? receiver.handle(call) : answers.poll();
+        return cannedResponses.isEmpty() ? receiver.handle(call) : cannedResponses.poll();
     }
 
     private Destination destination(String name, String url, Supplier<String> secret, Kind... events) {
@@ -63,9 +63,18 @@ class NotificationSenderTest {
     }
 
     private static Notice notice(int number) {
-        Notice like = NoticesTest.BATCH;
+        Notice template = NoticesTest.BATCH;
         return new Notice(
-                "n" + number, like.at(), Kind.BATCH_DONE, like.run(), Optional.empty(), List.of(), 0, 0, "", "text");
+                "n" + number,
+                template.at(),
+                Kind.BATCH_DONE,
+                template.run(),
+                Optional.empty(),
+                List.of(),
+                0,
+                0,
+                "",
+                "text");
     }
 
     private void settle() {
@@ -74,11 +83,11 @@ class NotificationSenderTest {
     }
 
     @Test
-    void whatHappensArrivesSignedOnceAndInOrder() {
-        IntStream.range(0, 20).forEach(i -> sender.hear(notice(i)));
-        sender.hear(notice(3));
+    void notificationsArriveSignedOnceAndInOrder() {
+        IntStream.range(0, 20).forEach(i -> sender.onNotice(notice(i)));
+        sender.onNotice(notice(3));
         settle();
-        assertThat(receiver.taken())
+        assertThat(receiver.accepted())
                 .containsExactlyElementsOf(
                         IntStream.range(0, 20).mapToObj(i -> "/hook n" + i).toList());
         assertThat(calls).hasSize(20);
@@ -112,13 +121,14 @@ class NotificationSenderTest {
     }
 
     @Test
-    void anotherFormSaysWhatIsSentAndWhatCountsAsTaken() {
+    void customFormatDefinesRequestAndAcceptance() {
         Destination json = destination("chat", OPS, () -> "s3cret");
         destinations = List.of(new Destination(
                 json.name(), json.url(), ChatForm::new, json.secret(), json.login(), Set.of(), json.client()));
-        answers.add(HttpReply.of(200, "text/plain", "ok".getBytes(StandardCharsets.UTF_8)));
-        answers.add(HttpReply.of(200, "text/plain", "sign of t0ken does not match".getBytes(StandardCharsets.UTF_8)));
-        IntStream.range(0, 2).forEach(i -> sender.hear(notice(i)));
+        cannedResponses.add(HttpReply.of(200, "text/plain", "ok".getBytes(StandardCharsets.UTF_8)));
+        cannedResponses.add(
+                HttpReply.of(200, "text/plain", "sign of t0ken does not match".getBytes(StandardCharsets.UTF_8)));
+        IntStream.range(0, 2).forEach(i -> sender.onNotice(notice(i)));
         settle();
         assertThat(calls).hasSize(2).allSatisfy(call -> {
             assertThat(call.path()).isEqualTo("/hook/t0ken");
@@ -134,45 +144,45 @@ class NotificationSenderTest {
     }
 
     @Test
-    void aReceiverThatIsInTroubleIsTriedAgainAndTheOrderStays() {
-        answers.add(HttpReply.of(500));
-        answers.add(HttpReply.BROKEN);
-        answers.add(HttpReply.of(429).with("Retry-After", "90"));
-        IntStream.range(0, 3).forEach(i -> sender.hear(notice(i)));
+    void transientFailuresAreRetriedInOrder() {
+        cannedResponses.add(HttpReply.of(500));
+        cannedResponses.add(HttpReply.BROKEN);
+        cannedResponses.add(HttpReply.of(429).with("Retry-After", "90"));
+        IntStream.range(0, 3).forEach(i -> sender.onNotice(notice(i)));
         settle();
-        assertThat(receiver.taken()).containsExactly("/hook n0", "/hook n1", "/hook n2");
+        assertThat(receiver.accepted()).containsExactly("/hook n0", "/hook n1", "/hook n2");
         assertThat(time.elapsed()).isGreaterThan(Duration.ofSeconds(90)).isLessThan(Duration.ofMinutes(3));
         assertThat(log).noneMatch(line -> line.contains("dropped"));
     }
 
     @Test
-    void aSecretThatCannotBeReadForOnceHoldsUpNothingThatFollows() {
-        Deque<RuntimeException> troubles = new ArrayDeque<>(List.of(new NullPointerException("s3cret")));
+    void unreadableSecretDoesNotBlockLaterNotifications() {
+        Deque<RuntimeException> failures = new ArrayDeque<>(List.of(new NullPointerException("s3cret")));
         destinations = List.of(destination("ops", OPS, () -> {
-            if (!troubles.isEmpty()) {
-                throw troubles.poll();
+            if (!failures.isEmpty()) {
+                throw failures.poll();
             }
             return "s3cret";
         }));
-        IntStream.range(0, 2).forEach(i -> sender.hear(notice(i)));
+        IntStream.range(0, 2).forEach(i -> sender.onNotice(notice(i)));
         settle();
-        assertThat(receiver.taken()).containsExactly("/hook n1");
+        assertThat(receiver.accepted()).containsExactly("/hook n1");
         assertThat(log.get(0))
                 .contains("its secret or login cannot be read: NullPointerException", "The event n0 is dropped")
                 .doesNotContain("s3cret");
     }
 
     @Test
-    void aDeadReceiverDelaysNobodyAndWhatItMissedIsCounted() {
+    void failingReceiverDoesNotDelayOthersAndDropsAreLogged() {
         destinations = List.of(
                 destination("chat", "https://chat.example", () -> "s3cret"), destination("ops", OPS, () -> "s3cret"));
-        int many = DestinationSender.LONGEST_QUEUE + 50;
+        int many = DestinationSender.MAX_QUEUE_LENGTH + 50;
         IntStream.range(0, many).forEach(i -> {
-            sender.hear(notice(i));
+            sender.onNotice(notice(i));
             time.advance(Duration.ofMillis(30));
         });
         time.advance(Duration.ofSeconds(1));
-        assertThat(receiver.taken()).hasSize(many).endsWith("/hook n" + (many - 1));
+        assertThat(receiver.accepted()).hasSize(many).endsWith("/hook n" + (many - 1));
         settle();
         assertThat(log)
                 .filteredOn(line -> line.contains("'chat'"))
@@ -184,13 +194,13 @@ class NotificationSenderTest {
     }
 
     @Test
-    void aRefusalIsNotRepeatedAndTheFirstSuccessAfterItIsSaid() {
-        answers.add(HttpReply.of(401));
-        sender.hear(notice(1));
-        sender.hear(notice(2));
+    void rejectionIsNotRetriedAndRecoveryIsLogged() {
+        cannedResponses.add(HttpReply.of(401));
+        sender.onNotice(notice(1));
+        sender.onNotice(notice(2));
         settle();
         assertThat(calls).hasSize(2);
-        assertThat(receiver.taken()).containsExactly("/hook n2");
+        assertThat(receiver.accepted()).containsExactly("/hook n2");
         assertThat(log)
                 .containsExactly(
                         "notification 'ops': send batch-done: 401 Unauthorized; check the credentials that are"
@@ -200,29 +210,29 @@ class NotificationSenderTest {
     }
 
     @Test
-    void onlyWhatIsWantedIsSentAndASecretThatIsMissingIsSaid() {
+    void unsubscribedEventsAreSkippedAndMissingSecretIsLogged() {
         destinations = List.of(destination("ops", OPS, () -> "s3cret", Kind.FAILED), destination("pager", OPS, () -> {
             throw new IllegalStateException("there are no credentials 'pager'");
         }));
-        sender.hear(notice(1));
+        sender.onNotice(notice(1));
         settle();
-        assertThat(receiver.taken()).isEmpty();
+        assertThat(receiver.accepted()).isEmpty();
         assertThat(log).singleElement().asString().contains("'pager'", "there are no credentials 'pager'");
     }
 
     @Test
-    void oneThatIsSignedOtherwiseOrTooOldIsRefusedByTheReceiver() {
+    void receiverRejectsWrongOrExpiredSignature() {
         destinations = List.of(destination("ops", OPS, () -> "another"));
-        sender.hear(notice(1));
+        sender.onNotice(notice(1));
         settle();
-        assertThat(receiver.refused()).isEqualTo(1);
+        assertThat(receiver.rejected()).isEqualTo(1);
         destinations = List.of(destination("ops", OPS, () -> "s3cret"));
-        sender.hear(notice(2));
+        sender.onNotice(notice(2));
         settle();
         HttpCall taken = calls.get(1);
         assertThat(receiver.handle(taken).status()).isEqualTo(204);
         time.advance(Duration.ofMinutes(16));
         assertThat(receiver.handle(taken).status()).isEqualTo(403);
-        assertThat(receiver.taken()).containsExactly("/hook n2");
+        assertThat(receiver.accepted()).containsExactly("/hook n2");
     }
 }

@@ -33,14 +33,14 @@ class NotificationsDocTest {
     }
 
     @Test
-    void theBodyThatIsShownIsOneThatIsSent() throws IOException {
+    void documentedBodyMatchesTheSentBody() throws IOException {
         JsonNode shown = new ObjectMapper().readTree(block("json"));
         JsonNode sent = new ObjectMapper().readTree(NoticeJson.body(NoticesTest.BATCH));
         assertThat(shown.toString().replace("sha256:…", "sha256:00")).isEqualTo(sent.toString());
     }
 
     @Test
-    void theFleetThatIsShownIsReadAndEveryEventIsExplained() throws IOException {
+    void documentedFleetParsesAndEveryEventIsDocumented() throws IOException {
         assertThat(FleetReader.read("fleet.yaml", "clusters: [{name: a}]\n" + block("yaml"))
                         .notifications())
                 .hasSize(1);
@@ -49,19 +49,19 @@ class NotificationsDocTest {
     }
 
     @Test
-    void theSignatureToTryWithIsRight() throws IOException {
+    void documentedSignatureIsCorrect() throws IOException {
         byte[] body = "{\"version\":1}".getBytes(StandardCharsets.UTF_8);
         assertThat(doc()).contains(Signature.of("s3cret", Instant.ofEpochSecond(1_700_000_000), body));
     }
 
     /** Skipped if Python is not installed. */
     @Test
-    void theReceiverTakesWhatIsSentOnceAndNothingElse(@TempDir Path folder) throws Exception {
+    void sampleReceiverAcceptsOnlyValidRequestsOnce(@TempDir Path directory) throws Exception {
         Assumptions.assumeTrue(python("--version") == 0, "python3 is not installed");
         byte[] body = NoticeJson.body(NoticesTest.BATCH);
-        Files.write(folder.resolve("body"), body);
+        Files.write(directory.resolve("body"), body);
         String signature = Signature.of("s3cret", Instant.ofEpochSecond(1_700_000_000), body);
-        Path script = folder.resolve("receiver.py");
+        Path script = directory.resolve("receiver.py");
         Files.writeString(script, block("python") + """
 
             body, seen = open(%s, "rb").read(), set()
@@ -77,7 +77,7 @@ class NotificationsDocTest {
             assert refused("other", signature, body, 1700000060)
             assert refused("s3cret", signature, body + b" ", 1700000060)
             assert refused("s3cret", signature, body, 1700000901)
-            """.formatted("'" + folder.resolve("body") + "'", signature));
+            """.formatted("'" + directory.resolve("body") + "'", signature));
         assertThat(python(script.toString())).isZero();
     }
 

@@ -23,8 +23,8 @@ class ChartTest {
         return Duration.ofSeconds(seconds);
     }
 
-    private static PodSample pods(long at, int old, int fresh, int freshReady) {
-        return new PodSample(s(at), "gd9-a", "cart", old, fresh, old, freshReady, 10, null);
+    private static PodSample pods(long at, int old, int fresh, int newReady) {
+        return new PodSample(s(at), "gd9-a", "cart", old, fresh, old, newReady, 10, null);
     }
 
     private static String chart(List<PodSample> samples, List<Mark> marks) {
@@ -47,7 +47,7 @@ class ChartTest {
     private static final List<PodSample> GROWING = List.of(pods(0, 10, 0, 0), pods(20, 10, 1, 0), pods(40, 9, 1, 1));
 
     @Test
-    void nothingInItNeedsAStyleOrAScriptOfItsOwn() throws Exception {
+    void chartHasNoInlineStyleOrScript() throws Exception {
         Mark hostile = new Mark(s(20), "gd9-a", Mark.Kind.FAULT, "\"><script>alert(1)</script>");
         for (Element each : all(chart(GROWING, List.of(hostile)), "*")) {
             assertThat(each.getTagName()).isNotIn("script", "style");
@@ -59,7 +59,7 @@ class ChartTest {
     }
 
     @Test
-    void newPodsStandAtTheBottomAndAsHighAsTheirShare() throws Exception {
+    void newPodsAreDrawnAtTheBottomWithProportionalHeight() throws Exception {
         List<Element> areas = all(chart(GROWING, List.of()), "rect");
         assertThat(areas)
                 .extracting(each -> each.getAttribute("class"))
@@ -72,7 +72,7 @@ class ChartTest {
     }
 
     @Test
-    void whereRoutesHaveWeightsABandShowsWhoGetsTheRequests() throws Exception {
+    void weightedRoutesAddARequestBand() throws Exception {
         PodSample fifth = new PodSample(s(50), "gd9-a", "cart", 10, 5, 10, 5, 10, 0.205);
         String html = chart(List.of(pods(0, 10, 0, 0), fifth), List.of());
         List<Element> areas = all(html, "rect");
@@ -87,7 +87,7 @@ class ChartTest {
     }
 
     @Test
-    void signsThatWouldCoverEachOtherAreOneWithAllTheirWords() throws Exception {
+    void overlappingBadgesAreMergedWithAllTooltips() throws Exception {
         List<Mark> marks = List.of(
                 new Mark(s(20), "gd9-a", Mark.Kind.PAUSE, "a check failed"),
                 new Mark(s(21), "gd9-a", Mark.Kind.ROLLBACK, "goes back"),
@@ -105,14 +105,14 @@ class ChartTest {
     }
 
     @Test
-    void lanesWithoutSignsTakeNoRoom() throws Exception {
+    void emptyLanesAreOmitted() throws Exception {
         assertThat(all(chart(GROWING, List.of()), "svg"))
                 .extracting(each -> each.getAttribute("class"))
                 .doesNotContain("lane");
     }
 
     @Test
-    void anEventIsAMarkIfPeopleCareAndOnlyItsFirstLineIsShown() {
+    void onlyRelevantEventsBecomeMarksWithTheirFirstLine() {
         ReleaseEvent.Kind kind = ReleaseEvent.Kind.STARTED;
         ReleaseEvent event =
                 new ReleaseEvent(Instant.EPOCH, kind, Optional.empty(), 0, "begins release x7f2a of cart\nplan\ntable");
@@ -124,7 +124,7 @@ class ChartTest {
     }
 
     @Test
-    void theScriptNeedsNoInlineStyleAndTheSheetNoOtherFile() {
+    void assetsUseNoInlineStylesOrExternalFiles() {
         assertThat(Assets.script()).doesNotContain("innerHTML", "setAttribute(\"style\"", "eval(");
         assertThat(Assets.css()).doesNotContain("@import", "http");
     }

@@ -14,13 +14,13 @@ class TimeAxisTest {
     }
 
     /** Creates an axis of the given length with events at the given times, all in seconds. */
-    private static TimeAxis axis(long length, int... happenings) {
+    private static TimeAxis axis(long length, int... eventTimes) {
         return TimeAxis.of(
-                s(length), IntStream.of(happenings).mapToObj(TimeAxisTest::s).toList());
+                s(length), IntStream.of(eventTimes).mapToObj(TimeAxisTest::s).toList());
     }
 
     @Test
-    void isEvenWhenSomethingHappensAllTheTime() {
+    void isLinearWithoutIdlePeriods() {
         TimeAxis axis = axis(100, IntStream.range(0, 10).map(i -> i * 10).toArray());
         assertThat(axis.percent(s(25))).isCloseTo(25, within(0.01));
         assertThat(axis.breaks()).isEmpty();
@@ -28,7 +28,7 @@ class TimeAxisTest {
     }
 
     @Test
-    void aNightOfWaitingIsDrawnShortAndSaysHowLongItWas() {
+    void longIdlePeriodIsCompressedAndLabelled() {
         TimeAxis axis = axis(37_200, 600, 36_600);
         assertThat(axis.breaks()).extracting(TimeAxis.Break::length).containsExactly("10 h");
         assertThat(axis.percent(s(600))).isGreaterThan(10);
@@ -37,7 +37,7 @@ class TimeAxisTest {
     }
 
     @Test
-    void whatIsDrawnShortTakesNoMoreThanAllTheOthers() {
+    void compressedPeriodsTakeAtMostHalfTheWidth() {
         TimeAxis axis = axis(18 + 21_600, 5, 16, 18);
         assertThat(axis.breaks()).singleElement().satisfies(gap -> {
             assertThat(gap.length()).isEqualTo("6 h");

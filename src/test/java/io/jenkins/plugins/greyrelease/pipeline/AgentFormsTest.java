@@ -48,7 +48,7 @@ class AgentFormsTest {
     }
 
     @Test
-    void startsContainersBesideTheBuild() {
+    void startsSidecarContainers() {
         Rehearsed r = new Rehearsed().run("""
             node {
               def db = docker.image('mysql').run('-e A=b')
@@ -72,7 +72,7 @@ class AgentFormsTest {
     }
 
     @Test
-    void givesAShellItsVariables() {
+    void setsShellVariablesOnANode() {
         Rehearsed r = new Rehearsed()
                 .run("node('x') { withEnv(['PATH+M=/m']) { echo \"$PATH\" }\n echo \"$HOME $USER $WORKSPACE\"\n"
                         + " echo \"${env.NO_SUCH}\" }");
@@ -84,7 +84,7 @@ class AgentFormsTest {
     }
 
     @Test
-    void refusesAnAgentThatIsNearlyAKnownOne() {
+    void rejectsAMisspelledAgent() {
         assertThat(Loaded.problems("pipeline { agent { dokcer 'x' }\n stages { stage('s') { steps { echo 'x' } } } }"))
                 .contains("no section 'dokcer' in agent; did you mean 'docker'?");
     }

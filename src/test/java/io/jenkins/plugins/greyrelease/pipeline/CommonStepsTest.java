@@ -29,7 +29,7 @@ class CommonStepsTest {
     }
 
     @Test
-    void failsWhenEveryTryFails() {
+    void retryFailsWhenEveryAttemptFails() {
         Rehearsed r = new Rehearsed().run("retry(2) { error 'no' }");
 
         assertThat(r.failure()).isEqualTo("Jenkinsfile:1:12: no");
@@ -46,7 +46,7 @@ class CommonStepsTest {
     }
 
     @Test
-    void refusesAWaitUntilThatSaysNeitherTrueNorFalse() {
+    void waitUntilRejectsANonBooleanResult() {
         assertThat(new Rehearsed().run("waitUntil { 'yes' }").failure())
                 .isEqualTo("Jenkinsfile:1:1: the block of waitUntil must return true or false, got yes");
     }
@@ -63,7 +63,7 @@ class CommonStepsTest {
     }
 
     @Test
-    void letsAbortsThroughIfToldSo() {
+    void catchErrorRethrowsAbortsIfConfigured() {
         Rehearsed r = new Rehearsed().start("catchError(catchInterruptions: false) { sleep 10 }\necho 'never'");
         r.time.advance(Duration.ofSeconds(1));
         r.running().abort("stop");
@@ -74,7 +74,7 @@ class CommonStepsTest {
     }
 
     @Test
-    void neverMakesAResultBetter() {
+    void buildResultNeverImproves() {
         Rehearsed r = new Rehearsed()
                 .run("unstable 'u'\n"
                         + "currentBuild.result = 'SUCCESS'\n"
@@ -86,11 +86,11 @@ class CommonStepsTest {
     }
 
     @Test
-    void readsFilesOfTheFolderAndKeepsWhatIsWrittenInMemory(@TempDir Path folder) throws IOException {
-        Files.createDirectories(folder.resolve("k8s"));
-        Files.writeString(folder.resolve("k8s/app.yaml"), "name: cart\nports: [1, 2]\n");
+    void readsFilesFromDiskAndWritesToMemory(@TempDir Path directory) throws IOException {
+        Files.createDirectories(directory.resolve("k8s"));
+        Files.writeString(directory.resolve("k8s/app.yaml"), "name: cart\nports: [1, 2]\n");
         Rehearsed r = new Rehearsed()
-                .with(PipelineOptions.defaults().workspace(Workspace.over(folder)))
+                .with(PipelineOptions.defaults().workspace(Workspace.over(directory)))
                 .run("node { dir('k8s') { def y = readYaml file: 'app.yaml'\n"
                         + " writeFile file: 'out/x.txt', text: y.name\n"
                         + " echo pwd() }\n"
@@ -101,11 +101,11 @@ class CommonStepsTest {
 
         assertThat(r.failure()).isEmpty();
         assertThat(r.log).containsSubsequence("/workspace/k8s", "carttruefalse", "1", "{\"a\":1}");
-        assertThat(folder.resolve("k8s/out")).doesNotExist();
+        assertThat(directory.resolve("k8s/out")).doesNotExist();
     }
 
     @Test
-    void saysWhichFileIsMissingAndThatItNeedsANode(@TempDir Path repository) {
+    void readFileReportsAMissingFileOrNode(@TempDir Path repository) {
         PipelineOptions whole = PipelineOptions.defaults().workspace(Workspace.over(repository));
         assertThat(new Rehearsed().with(whole).run("node { readFile 'x.txt' }").failure())
                 .startsWith("Jenkinsfile:1:8: there is no file 'x.txt' in the workspace");
@@ -119,7 +119,7 @@ class CommonStepsTest {
     }
 
     @Test
-    void sleepsAsLongAsAScript() {
+    void assumedScriptTakesAsLongAsItsSleepCommands() {
         Rehearsed r = new Rehearsed().run("node { timeout(time: 3, unit: 'SECONDS') { sh 'make\\n  sleep 5' } }");
 
         assertThat(r.result()).isEqualTo(BuildResult.ABORTED);
@@ -128,7 +128,7 @@ class CommonStepsTest {
     }
 
     @Test
-    void bringsBackWhatWasStashed() {
+    void unstashRestoresStashedFiles() {
         Rehearsed r = new Rehearsed()
                 .run("node { writeFile file: 'a', text: 'A'; stash 's' }\n"
                         + "node { deleteDir(); unstash 's'; echo readFile('a') }\n"
@@ -149,13 +149,13 @@ class CommonStepsTest {
     }
 
     @Test
-    void wantsMilestonesToRise() {
+    void milestoneOrdinalsMustIncrease() {
         assertThat(new Rehearsed().run("milestone 1\nmilestone()\nmilestone 2").failure())
                 .isEqualTo("Jenkinsfile:3:1: milestone 2 comes after milestone 2: ordinals must rise within a build");
     }
 
     @Test
-    void handsOutPlaceholdersForCredentials() {
+    void bindsPlaceholdersForCredentials() {
         Rehearsed r = new Rehearsed()
                 .run("withCredentials([usernamePassword(credentialsId: 'h', usernameVariable: 'U',"
                         + " passwordVariable: 'P'), string(credentialsId: 't', variable: 'T')]) { echo \"$U $P"
@@ -187,7 +187,7 @@ class CommonStepsTest {
     }
 
     @Test
-    void catchesAbortsByJenkinsOwnNames() {
+    void catchesExceptionsByTheirJenkinsClassNames() {
         Rehearsed r = new Rehearsed()
                 .run("import org.jenkinsci.plugins.workflow.steps.FlowInterruptedException\n"
                         + "try { timeout(1) { sleep 100 } } catch (FlowInterruptedException e) { echo \"aborted"

@@ -18,7 +18,7 @@ class DeclarativePipelineTest {
     }
 
     @Test
-    void runsStagesInOrderWithPlacesInTheJenkinsfile() {
+    void runsStagesInOrderWithSourcePositions() {
         Rehearsed r = new Rehearsed()
                 .run("pipeline {\n"
                         + "  agent any\n"
@@ -48,7 +48,7 @@ class DeclarativePipelineTest {
     }
 
     @Test
-    void checksOutFirstUnlessToldOtherwise() {
+    void checksOutByDefault() {
         Rehearsed r = new Rehearsed().run("pipeline { agent any; stages { stage('a') { steps { echo 'x' } } } }");
 
         assertThat(r.failure()).isEmpty();
@@ -56,7 +56,7 @@ class DeclarativePipelineTest {
     }
 
     @Test
-    void givesParametersTheirDefaultsAndTheCallersValues() {
+    void parametersUseDefaultsUnlessOverridden() {
         String text = "pipeline { agent none\n"
                 + " parameters { string(name: 'TAG', defaultValue: 'v1')\n"
                 + " booleanParam(name: 'DRY', defaultValue: true)\n"
@@ -131,7 +131,7 @@ class DeclarativePipelineTest {
     }
 
     @Test
-    void comparesWithTheBuildBeforeInPost() {
+    void postConditionsCompareWithThePreviousBuild() {
         String text = stage("steps { echo 'x' }")
                 .replaceFirst(
                         " } }$",
@@ -154,7 +154,7 @@ class DeclarativePipelineTest {
     }
 
     @Test
-    void decidesWhenFromBranchEnvironmentAndExpressions() {
+    void evaluatesWhenConditions() {
         Map<String, Boolean> expected = Map.of(
                 "branch 'release/*'", true,
                 "branch 'main'", false,
@@ -177,7 +177,7 @@ class DeclarativePipelineTest {
     }
 
     @Test
-    void asksBeforeItTakesAnAgent() {
+    void inputRunsBeforeTheAgentIsAllocated() {
         Rehearsed r = new Rehearsed()
                 .gate(InputGate.NEVER)
                 .run(stage("agent any\n input { message 'Deploy?'; ok 'Yes' }\n steps { echo 'never' }"));
@@ -188,7 +188,7 @@ class DeclarativePipelineTest {
     }
 
     @Test
-    void offersTheAnswersOfAnInputAsVariables() {
+    void inputValuesBecomeVariables() {
         Rehearsed r = new Rehearsed()
                 .run(stage("input { message 'Which?'; parameters { string(name: 'T', defaultValue: 'v7')\n"
                         + " choice(name: 'E', choices: ['x', 'y']) } }\n"
@@ -211,7 +211,7 @@ class DeclarativePipelineTest {
     }
 
     @Test
-    void runsEachCellOfAMatrixButTheExcluded() {
+    void runsEveryMatrixCellThatIsNotExcluded() {
         Rehearsed r = new Rehearsed()
                 .run(stage("matrix { axes { axis { name 'OS'; values 'linux', 'mac' }\n"
                         + " axis { name 'JDK'; values '17', '25' } }\n"
@@ -237,7 +237,7 @@ class DeclarativePipelineTest {
     }
 
     @Test
-    void seesVariablesAndMethodsOfTheScriptAround() {
+    void accessesVariablesAndMethodsOfTheEnclosingScript() {
         Rehearsed r = new Rehearsed()
                 .run("def apps = ['cart', 'web']\n"
                         + "def hello(x) { echo \"hello $x\" }\n"
@@ -248,7 +248,7 @@ class DeclarativePipelineTest {
     }
 
     @Test
-    void stopsTheSkippedStagesAfterUnstableIfAsked() {
+    void skipStagesAfterUnstableSkipsLaterStages() {
         Rehearsed r = new Rehearsed()
                 .run("pipeline { agent none\n"
                         + " options { skipStagesAfterUnstable() }\n"
@@ -261,7 +261,7 @@ class DeclarativePipelineTest {
     }
 
     @Test
-    void listsEveryMistakeWithItsPlaceBeforeAnythingRuns() {
+    void reportsAllErrorsWithPositionsBeforeRunning() {
         String text = "pipeline {\n"
                 + "  agent none\n"
                 + "  stagez { }\n"
@@ -284,7 +284,7 @@ class DeclarativePipelineTest {
     }
 
     @Test
-    void refusesAStageWithoutOrWithTooMuchContent() {
+    void rejectsAStageWithoutExactlyOneContentSection() {
         assertThat(Loaded.problems(stage("environment { A = 'x' }")))
                 .contains("must have exactly one of steps, stages");
         assertThat(Loaded.problems(stage("steps { echo 'x' }\n stages { stage('y') { steps { echo 'x' } } }")))
@@ -292,7 +292,7 @@ class DeclarativePipelineTest {
     }
 
     @Test
-    void namesTheNearestOptionConditionAndPostCondition() {
+    void suggestsCorrectionsForMisspelledOptionsAndConditions() {
         assertThat(Loaded.problems(stage("options { timeot(time: 1) }\n steps { echo 'x' }")))
                 .contains("no option 'timeot'; did you mean 'timeout'?");
         assertThat(Loaded.problems(stage("when { brunch 'x' }\n steps { echo 'x' }")))
@@ -303,7 +303,7 @@ class DeclarativePipelineTest {
     }
 
     @Test
-    void namesWhatAConditionIsAssumedToBe() {
+    void logsTheAssumedValueOfAConditionOnAnUnsetVariable() {
         Rehearsed r = new Rehearsed()
                 .run(stage("when { anyOf { branch 'main'; buildingTag(); changeRequest();"
                         + " environment name: 'DEPLOY', value: 'yes' } }\n steps { echo 'ran' }"));
@@ -321,7 +321,7 @@ class DeclarativePipelineTest {
     }
 
     @Test
-    void assumesOneBranchForAllThatAskForIt() {
+    void assumesTheSameBranchNameEverywhere() {
         Rehearsed r = new Rehearsed()
                 .run(stage("when { expression { BRANCH_NAME == 'main' }\n branch 'main' }\n"
                         + " steps { echo \"ran ${env.BRANCH_NAME}\" }"));
@@ -331,7 +331,7 @@ class DeclarativePipelineTest {
     }
 
     @Test
-    void takesALongPipeline() {
+    void compilesAndRunsALongPipeline() {
         StringBuilder stages = new StringBuilder();
         for (int i = 0; i < 60; i++) {
             stages.append("stage('s" + i + "') { steps {\n" + "echo 'a line of output'\n".repeat(20) + "} }\n");

@@ -18,10 +18,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 class JenkinsRulesTest {
 
     private static Arguments rule(
-            String says, String source, String jenkinsfile, BuildResult result, String... logged) {
+            String description, String source, String jenkinsfile, BuildResult result, String... logged) {
         List<String> all = new ArrayList<>(List.of(logged));
         all.add("Finished: " + result);
-        return Arguments.of(says, source, jenkinsfile, result, all);
+        return Arguments.of(description, source, jenkinsfile, result, all);
     }
 
     private static String staged(String sections) {
@@ -206,7 +206,8 @@ class JenkinsRulesTest {
 
     @ParameterizedTest(name = "{0} ({1})")
     @MethodSource({"post", "values", "stages", "objects", "calls"})
-    void runsAsJenkinsDoes(String says, String source, String jenkinsfile, BuildResult result, List<String> logged) {
+    void runsAsJenkinsDoes(
+            String description, String source, String jenkinsfile, BuildResult result, List<String> logged) {
         Rehearsed r = new Rehearsed().run(jenkinsfile);
         assertThat(r.result()).as(r.failure()).isEqualTo(result);
         assertThat(r.log).containsSubsequence(logged).doesNotContain("never", "well");
@@ -270,7 +271,7 @@ class JenkinsRulesTest {
 
     @ParameterizedTest(name = "{0}: {2}")
     @MethodSource("refusals")
-    void refusesWhatJenkinsRefuses(String source, String jenkinsfile, String says) {
-        assertThat(Loaded.problems(jenkinsfile)).contains(says);
+    void rejectsPipelinesThatJenkinsRejects(String source, String jenkinsfile, String description) {
+        assertThat(Loaded.problems(jenkinsfile)).contains(description);
     }
 }

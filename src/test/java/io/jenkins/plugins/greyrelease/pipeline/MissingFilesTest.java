@@ -36,7 +36,7 @@ class MissingFilesTest {
         junit 'target/*.xml'                    | No test report files were found. Configuration error?
         archiveArtifacts artifacts: 'a/*.jar, b/*' | No artifacts found that match the file pattern
         """)
-    void failsAStepWhereTheRepositoryIsAtHandAndNothingCanHaveMadeThem(String step, String failure) {
+    void missingFileFailsAStepOnlyIfItCannotExistInJenkins(String step, String failure) {
         Workspace whole = Workspace.over(repository);
         assertThat(with(whole, "node { " + step + "\n echo 'ran' }").failure()).contains(failure);
 
@@ -54,7 +54,7 @@ class MissingFilesTest {
         dockerfile { dir 'ci' }             | No Dockerfile found at ci/Dockerfile in repository - failing. | ci/Dockerfile
         dockerfile { filename 'Docker.ci' } | No Dockerfile found at Docker.ci in repository - failing.     | Docker.ci
         """)
-    void failsAnAgentWithoutItsFile(String agent, String failure, String file) throws IOException {
+    void agentFailsIfItsFileIsMissing(String agent, String failure, String file) throws IOException {
         assertThat(with(Workspace.over(repository), declarative(agent)).failure())
                 .endsWith(failure);
 

@@ -20,18 +20,18 @@ import org.junit.jupiter.params.provider.CsvFileSource;
 class OtherPluginsTest {
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @BeforeEach
     void writeFiles() throws IOException {
-        Files.createDirectories(folder.resolve("target/sub"));
-        Files.writeString(folder.resolve("target/shop.jar"), "");
-        Files.writeString(folder.resolve("target/sub/part.jar"), "");
-        Files.writeString(folder.resolve("package.json"), "{\"version\": \"1.2\", \"files\": [\"a\"]}");
-        Files.writeString(folder.resolve("chart.yaml"), "version: '3'\n");
-        Files.writeString(folder.resolve("a.properties"), "region=eu\nsize=2\n");
+        Files.createDirectories(directory.resolve("target/sub"));
+        Files.writeString(directory.resolve("target/shop.jar"), "");
+        Files.writeString(directory.resolve("target/sub/part.jar"), "");
+        Files.writeString(directory.resolve("package.json"), "{\"version\": \"1.2\", \"files\": [\"a\"]}");
+        Files.writeString(directory.resolve("chart.yaml"), "version: '3'\n");
+        Files.writeString(directory.resolve("a.properties"), "region=eu\nsize=2\n");
         Files.writeString(
-                folder.resolve("pom.xml"),
+                directory.resolve("pom.xml"),
                 "<project><parent><groupId>test.shop</groupId><version>7</version></parent>"
                         + "<artifactId>cart</artifactId><modules><module>api</module></modules>"
                         + "<properties><java.version>17</java.version></properties></project>");
@@ -39,34 +39,35 @@ class OtherPluginsTest {
 
     private Rehearsed run(String inNode) {
         return new Rehearsed()
-                .with(PipelineOptions.defaults().workspace(Workspace.over(folder)))
+                .with(PipelineOptions.defaults().workspace(Workspace.over(directory)))
                 .run("node {\n" + inNode + "\n}");
     }
 
     /** Covers the other plugins' steps that public Jenkinsfiles use most, and how scripts use their results. */
     @ParameterizedTest
     @CsvFileSource(resources = "/pipeline/steps-of-other-plugins.txt", delimiter = '|', quoteCharacter = '`')
-    void knowsWhatTheStepsThatAreUsedMostReturn(String script, String logged) {
+    void popularStepsReturnUsableValues(String script, String logged) {
         Rehearsed r = run(script);
         assertThat(r.failure()).isEmpty();
         assertThat(r.log).contains(logged);
     }
 
     @Test
-    void takesTheBranchOfTheCheckoutForThatOfTheRun() throws IOException {
-        Files.createDirectories(folder.resolve(".git"));
-        Files.writeString(folder.resolve(".git/HEAD"), "ref: refs/heads/develop\n");
+    void checkoutReturnsTheCheckedOutBranch() throws IOException {
+        Files.createDirectories(directory.resolve(".git"));
+        Files.writeString(directory.resolve(".git/HEAD"), "ref: refs/heads/develop\n");
         assertThat(run("echo checkout(scm).GIT_BRANCH").log).contains("origin/develop");
 
         // As in the Git plugin's SpecificRevisionBuildChooser, a multibranch project omits the remote.
-        PipelineOptions multibranch =
-                PipelineOptions.defaults().workspace(Workspace.over(folder)).environment(Map.of("BRANCH_NAME", "PR-7"));
+        PipelineOptions multibranch = PipelineOptions.defaults()
+                .workspace(Workspace.over(directory))
+                .environment(Map.of("BRANCH_NAME", "PR-7"));
         assertThat(new Rehearsed().with(multibranch).run("node { echo checkout(scm).GIT_BRANCH }").log)
                 .contains("PR-7");
     }
 
     @Test
-    void startsNoContainerWithoutTheNameOfAnImage() {
+    void dockerAgentWithEmptyImageFails() {
         String agent =
                 "pipeline { agent { docker { image \"${''}\" } }\n stages { stage('s') { steps { echo 'ran' } } } }";
         Rehearsed r = new Rehearsed().run(agent);
@@ -74,14 +75,14 @@ class OtherPluginsTest {
     }
 
     @Test
-    void saysThatTheAgentIsTakenForOneWithAShell() {
+    void isUnixIsAssumedTrueAndReported() {
         Rehearsed r = run("echo isUnix() ? 'sh' : 'bat'");
         assertThat(r.log).contains("sh");
         assertThat(r.decisive).extracting(Assumption::step).containsExactly("isUnix");
     }
 
     @Test
-    void assumesStepsThatItDoesNotKnowAndRunsTheirBlocks() {
+    void assumesUnknownStepsAndRunsTheirBlocks() {
         Rehearsed r = run("""
             def id = snykSecurity(severity: 'high', token: 'abc')
             withVault(path: 'x') { sh 'make' }
@@ -102,7 +103,7 @@ class OtherPluginsTest {
     }
 
     @Test
-    void letsAnswersSpeakForStepsThatItDoesNotKnow() {
+    void configuredAnswersApplyToUnknownSteps() {
         String answers = """
             answers:
               - {step: snykSecurity, match: high, returns: {issues: 4}, duration: 2m}
@@ -122,7 +123,7 @@ class OtherPluginsTest {
     }
 
     @Test
-    void takesANameThatIsNearlyOneOfOursForAMistake() {
+    void rejectsMisspelledStepsAndSymbols() {
         assertThat(run("slackSed 'x'").failure()).contains("no step 'slackSed'; did you mean 'slackSend'?");
         assertThat(Loaded.problems("properties([parameters([strin(name: 'A')])])"))
                 .contains("nothing is called 'strin' here; did you mean 'string'?");
@@ -131,7 +132,7 @@ class OtherPluginsTest {
     }
 
     @Test
-    void assumesFilesThatACommandMayHaveMade() {
+    void assumesFilesThatACommandMayHaveCreated() {
         Rehearsed r = run("""
             sh 'make > report.json'
             echo readFile('version.txt') + '.'
@@ -146,7 +147,7 @@ class OtherPluginsTest {
     }
 
     @Test
-    void hasTheJsonClassesOfJenkins() {
+    void providesTheJsonClassesOfJenkins() {
         Rehearsed r = new Rehearsed().run("""
             import net.sf.json.JSONArray
             import net.sf.json.JSONObject
@@ -173,7 +174,7 @@ class OtherPluginsTest {
     }
 
     @Test
-    void takesClassesOfJenkinsForGranted() {
+    void assumesJenkinsClasses() {
         Rehearsed r = new Rehearsed()
                 .run("import hudson.model.*\nimport jenkins.model.Jenkins\n"
                         + "import org.jenkinsci.plugins.pipeline.utility.steps.zip.ZipStep\n"
@@ -189,7 +190,7 @@ class OtherPluginsTest {
     }
 
     @Test
-    void followsAnAssumedAnswerToWhatItDecides() {
+    void tracksAssumedAnswersThatAffectControlFlow() {
         Rehearsed r = run("""
             def state = sh(script: 'kubectl get pod', returnStdout: true).trim()
             def code = sh(script: 'smoke', returnStatus: true)
@@ -234,14 +235,14 @@ class OtherPluginsTest {
     }
 
     @Test
-    void aStepOfALibraryMayHaveAShortNameAndBringAnAgent() {
+    void libraryStepMayHaveAShortNameAndProvideAnAgent() {
         Rehearsed r = new Rehearsed().run("pod('tools') { sh 'make'\n echo 'inside' }");
         assertThat(r.result()).as(r.failure()).isEqualTo(BuildResult.SUCCESS);
         assertThat(r.log).contains("inside");
     }
 
     @Test
-    void theAddressOfTheJobsSourceCanBeRead() {
+    void scmUrlAndBranchAreReadable() {
         assertThat(run("echo scm.userRemoteConfigs[0].url + ' ' + scm.branches[0].name").log)
                 .contains("https://git.invalid/Jenkinsfile.git */main");
     }

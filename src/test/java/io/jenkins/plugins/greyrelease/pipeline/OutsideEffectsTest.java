@@ -47,7 +47,7 @@ class OutsideEffectsTest {
     }
 
     @Test
-    void answersFromTheFileAndTakesItsTime() {
+    void usesAnswersAndDurationsFromTheFile() {
         Rehearsed r = answered()
                 .run("node { echo sh(script: 'kubectl get pods', returnStdout: true)\n"
                         + "echo build('other').number.toString()\n"
@@ -60,7 +60,7 @@ class OutsideEffectsTest {
     }
 
     @Test
-    void failsAsTheAnswerSays() {
+    void nonZeroExitCodeOfAnAnswerFailsTheStep() {
         Rehearsed r =
                 answered().run("node { echo sh(script: 'smoke', returnStatus: true).toString()\nsh './smoke.sh' }");
 
@@ -70,7 +70,7 @@ class OutsideEffectsTest {
     }
 
     @Test
-    void letsParametersOfTheCommandLineWin() {
+    void commandLineParametersOverrideTheFile() {
         PipelineOptions options = PipelineOptions.defaults().parameters(Map.of("TAG", "v3"));
 
         assertThat(RehearsalFile.read(YAML, "r.yaml").applyTo(options).parameters())
@@ -78,7 +78,7 @@ class OutsideEffectsTest {
     }
 
     @Test
-    void listsEverythingThatIsWrongWithTheFile() {
+    void reportsAllProblemsOfTheFile() {
         String bad = "answer: []\n"
                 + "answers:\n"
                 + "  - {mach: x, exitCode: no}\n"
@@ -99,13 +99,13 @@ class OutsideEffectsTest {
     }
 
     @Test
-    void saysWhereTheFileIsNoYaml() {
+    void reportsThePositionOfInvalidYaml() {
         assertThatThrownBy(() -> RehearsalFile.read("answers:\n  - step: 'x\n", "rehearsal.yaml"))
                 .hasMessageContaining("rehearsal.yaml:3:1: ");
     }
 
     @Test
-    void takesTextsAsTheyAreWritten() {
+    void readsStringsLiterally() {
         RehearsalFile file = RehearsalFile.read("""
             --- # answers for tests
             answers:
@@ -137,7 +137,7 @@ class OutsideEffectsTest {
     }
 
     @Test
-    void takesTheRehearsedFolderForItsOwnCheckout() {
+    void onlyCheckoutsOfOtherRepositoriesAreAssumed() {
         Rehearsed r = new Rehearsed()
                 .run("node { checkout scm\n"
                         + " checkout([$class: 'GitSCM', branches: [[name: 'x']]])\n"
@@ -148,7 +148,7 @@ class OutsideEffectsTest {
     }
 
     @Test
-    void takesDockerCommandsForOutsideEffects() {
+    void dockerCommandsAreAssumed() {
         Rehearsed r = new Rehearsed()
                 .run("node { def i = docker.build('reg/app:1')\n"
                         + " docker.withRegistry('https://reg', 'id') { i.push()\n"

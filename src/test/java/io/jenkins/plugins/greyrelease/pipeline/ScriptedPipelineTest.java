@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class ScriptedPipelineTest {
 
     @Test
-    void runsStagesAndStepsInOrderWithTheirPlaces() {
+    void runsStagesAndStepsInOrderWithSourcePositions() {
         Rehearsed r = new Rehearsed().run("stage('build') {\n  echo 'one'\n  node { sh 'make' }\n}\necho 'two'");
 
         assertThat(r.result()).isEqualTo(BuildResult.SUCCESS);
@@ -31,7 +31,7 @@ class ScriptedPipelineTest {
     }
 
     @Test
-    void takesTurnsBetweenParallelBranchesInVirtualTime() {
+    void interleavesParallelBranchesInVirtualTime() {
         Rehearsed r = new Rehearsed().run("parallel a: { sleep 2; echo 'a' }, b: { sleep 1; echo 'b' }\necho 'end'");
 
         assertThat(r.log).containsExactly("b", "a", "end", "Finished: SUCCESS");
@@ -40,7 +40,7 @@ class ScriptedPipelineTest {
     }
 
     @Test
-    void abortsTheInnermostStepWhenTheTimeoutIsOver() {
+    void timeoutAbortsTheInnermostStep() {
         Rehearsed r = new Rehearsed()
                 .run("try { timeout(time: 5, unit: 'SECONDS') { stage('s') { sleep 60 } } }"
                         + " catch (e) { echo \"${e.class.simpleName}: ${e.message}\" }");
@@ -52,7 +52,7 @@ class ScriptedPipelineTest {
     }
 
     @Test
-    void endsAbortedWhenNobodyCatchesTheTimeout() {
+    void uncaughtTimeoutAbortsTheRun() {
         Rehearsed r = new Rehearsed().run("timeout(1) { sleep 600 }");
 
         assertThat(r.result()).isEqualTo(BuildResult.ABORTED);
@@ -60,9 +60,11 @@ class ScriptedPipelineTest {
     }
 
     @Test
-    void letsAnUnstoppableBlockGoAfterTheGracePeriod() {
+    void abandonsAnUnstoppableBlockAfterTheGracePeriod() {
         Rehearsed r = new Rehearsed()
-                .step(CallSpec.step("stubborn"), (context, args, body) -> context.onStop(why -> context.log("no")))
+                .step(
+                        CallSpec.step("stubborn"),
+                        (context, args, body) -> context.onStop(interruption -> context.log("no")))
                 .run("timeout(1) { stubborn() }");
 
         assertThat(r.result()).isEqualTo(BuildResult.ABORTED);
@@ -71,7 +73,7 @@ class ScriptedPipelineTest {
     }
 
     @Test
-    void goesOnWhenTheInputIsApproved() {
+    void continuesWhenTheInputIsApproved() {
         Rehearsed r = new Rehearsed().run("def who = input message: 'Deploy?', submitterParameter: 'by'\necho who");
 
         assertThat(r.asked).containsExactly("Deploy?");
@@ -87,7 +89,7 @@ class ScriptedPipelineTest {
     }
 
     @Test
-    void failsWithThePlaceOfTheFailure() {
+    void failureIncludesItsSourcePosition() {
         Rehearsed r = new Rehearsed().run("stage('x') {\n    error 'broken'\n}");
 
         assertThat(r.result()).isEqualTo(BuildResult.FAILURE);
@@ -105,7 +107,7 @@ class ScriptedPipelineTest {
     }
 
     @Test
-    void runsABlockStepsBodyAsOftenAsItLikes() {
+    void stepCanRunItsBlockSeveralTimes() {
         List<Boolean> flowOnly = new ArrayList<>();
         Rehearsed r = new Rehearsed()
                 .step(
@@ -147,13 +149,13 @@ class ScriptedPipelineTest {
     }
 
     @Test
-    void assumesAStepWhoseNameIsMadeWhenItRuns() {
+    void assumesAStepWithAComputedName() {
         Rehearsed r = new Rehearsed().run("def n = 'x'\n\"${n}ho\"()");
         assertThat(r.log).contains("assumed: xho, a step of another plugin");
     }
 
     @Test
-    void stopsAtBadArgumentsAndListsThemAll() {
+    void reportsAllInvalidArgumentsOfAStep() {
         Rehearsed r = new Rehearsed().run("def m = [mesage: 'x', id: 5]\ninput m");
 
         assertThat(r.failure())
@@ -162,14 +164,14 @@ class ScriptedPipelineTest {
     }
 
     @Test
-    void reportsASyntaxErrorWithItsPlace() {
+    void reportsASyntaxErrorWithItsPosition() {
         assertThatThrownBy(() -> new Rehearsed().run("stage('x') {\n  echo 'a\n}"))
                 .isInstanceOf(UsageError.class)
                 .hasMessageStartingWith("Jenkinsfile:2:");
     }
 
     @Test
-    void keepsChangesOfTheEnvironment() {
+    void envAssignmentsPersistAndWithEnvIsScoped() {
         Rehearsed r = new Rehearsed()
                 .run("env.A = 'a'\n"
                         + "withEnv(['B=b${A}', 'PATH+X=/x']) { echo \"$A $B ${env.B} ${env.PATH}\" }\n"
@@ -196,7 +198,7 @@ class ScriptedPipelineTest {
     }
 
     @Test
-    void goesTheSameWayEveryTime() {
+    void runsAreDeterministic() {
         String text = "def b = [:]\nfor (i in 1..5) { def n = i; b[\"x$n\".toString()] = {"
                 + " retry(2) { sleep n % 3; if (n == 2) { error 'e' } }; echo \"$n\" } }\ncatchError { parallel b }";
         Rehearsed first = new Rehearsed().run(text);
@@ -239,7 +241,7 @@ class ScriptedPipelineTest {
     }
 
     @Test
-    void saysWhichVariableIsMissingAndWhere() {
+    void reportsAMissingVariableWithItsPosition() {
         assertThat(new Rehearsed()
                         .run("node { script { def tag = 1 } }\nnode { echo \"$tag\" }")
                         .failure())
@@ -264,7 +266,7 @@ class ScriptedPipelineTest {
     }
 
     @Test
-    void offersStepsToCodeThatIsHandedTheScript() {
+    void classesCanCallStepsThroughTheScript() {
         Rehearsed r = new Rehearsed()
                 .run("class Tool { def s; def go() { s.echo 'in tool'; s.env.X = 'x' } }\n"
                         + "new Tool(s: this).go()\necho \"$X ${env['X']} ${params.NONE}\"");

@@ -16,14 +16,14 @@ import org.junit.jupiter.api.io.TempDir;
 class SharedCodeTest {
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @BeforeEach
     void writeLibrary() throws IOException {
-        Files.createDirectories(folder.resolve("vars"));
-        Files.createDirectories(folder.resolve("src/org/acme"));
+        Files.createDirectories(directory.resolve("vars"));
+        Files.createDirectories(directory.resolve("src/org/acme"));
         Files.writeString(
-                folder.resolve("vars/deploy.groovy"),
+                directory.resolve("vars/deploy.groovy"),
                 "def call(Map args, Closure body) {\n"
                         + "  stage(args.app) {\n"
                         + "    sleep 1\n"
@@ -32,7 +32,7 @@ class SharedCodeTest {
                         + "}\n"
                         + "def version() { 'v1' }\n");
         Files.writeString(
-                folder.resolve("src/org/acme/Tool.groovy"),
+                directory.resolve("src/org/acme/Tool.groovy"),
                 "package org.acme\n"
                         + "class Tool implements Serializable {\n"
                         + "  def steps\n"
@@ -41,16 +41,16 @@ class SharedCodeTest {
                         + "    steps.echo \"tool $x\"\n"
                         + "  }\n"
                         + "}\n");
-        Files.writeString(folder.resolve("helper.groovy"), "def hello(x) { echo \"hello $x\" }\nreturn this\n");
+        Files.writeString(directory.resolve("helper.groovy"), "def hello(x) { echo \"hello $x\" }\nreturn this\n");
     }
 
     private Rehearsed withLibrary() {
         return new Rehearsed()
-                .with(PipelineOptions.defaults().library("acme", folder).workspace(Workspace.over(folder)));
+                .with(PipelineOptions.defaults().library("acme", directory).workspace(Workspace.over(directory)));
     }
 
     @Test
-    void offersVariablesAndClassesOfAnAnnotatedLibrary() {
+    void annotatedLibraryProvidesGlobalsAndClasses() {
         Rehearsed r = withLibrary()
                 .run("@Library('acme@main') _\n"
                         + "import org.acme.Tool\n"
@@ -64,10 +64,10 @@ class SharedCodeTest {
     }
 
     @Test
-    void readsVariablesAndLoadedScriptsAsWindowsSavesThem() throws IOException {
-        Path variable = folder.resolve("vars/deploy.groovy");
+    void readsGlobalsAndLoadedScriptsInWindowsEncodings() throws IOException {
+        Path variable = directory.resolve("vars/deploy.groovy");
         Files.writeString(variable, '\uFEFF' + Files.readString(variable).replace("\n", "\r\n"));
-        Path helper = folder.resolve("helper.groovy");
+        Path helper = directory.resolve("helper.groovy");
         Files.write(helper, ('\uFEFF' + Files.readString(helper)).getBytes(StandardCharsets.UTF_16LE));
         Rehearsed r = withLibrary()
                 .run("@Library('acme') _\n"
@@ -79,8 +79,8 @@ class SharedCodeTest {
     }
 
     @Test
-    void refusesAClassWithAByteOrderMarkAsGroovyDoes() throws IOException {
-        Path tool = folder.resolve("src/org/acme/Tool.groovy");
+    void rejectsAClassWithAByteOrderMarkAsGroovyDoes() throws IOException {
+        Path tool = directory.resolve("src/org/acme/Tool.groovy");
         Files.writeString(tool, '\uFEFF' + Files.readString(tool));
         assertThatThrownBy(() -> withLibrary().run("@Library('acme') _\necho 'x'"))
                 .isInstanceOf(UsageError.class)
@@ -97,7 +97,7 @@ class SharedCodeTest {
     }
 
     @Test
-    void namesALibraryThatHasNoFolder() {
+    void rejectsAMisspelledLibraryName() {
         assertThatThrownBy(() -> withLibrary().run("@Library('acmee') _\necho 'x'"))
                 .isInstanceOf(UsageError.class)
                 .hasMessageContaining("Jenkinsfile:1:")
@@ -105,7 +105,7 @@ class SharedCodeTest {
     }
 
     @Test
-    void assumesALibraryThatIsNotAtHand() {
+    void assumesAMissingLibrary() {
         Rehearsed r = new Rehearsed().run("""
             @Library(['team@v2', 'ops']) _
             import com.acme.Deployer
@@ -127,9 +127,9 @@ class SharedCodeTest {
     }
 
     @Test
-    void runsAPipelineThatALibraryHolds() throws IOException {
+    void runsAPipelineDefinedInALibrary() throws IOException {
         Files.writeString(
-                folder.resolve("vars/standard.groovy"),
+                directory.resolve("vars/standard.groovy"),
                 "def call(body) {\n  def cfg = [:]\n  body.resolveStrategy = Closure.DELEGATE_FIRST\n"
                         + "  body.delegate = cfg\n  body()\n"
                         + "  if (cfg.app) {\n    pipeline { agent any\n      stages { stage('Deploy') { steps {\n"
@@ -141,9 +141,9 @@ class SharedCodeTest {
     }
 
     @Test
-    void loadsALibraryWithARetrieverAndLeadsToItsClasses() throws IOException {
-        Files.createDirectories(folder.resolve("resources/org"));
-        Files.writeString(folder.resolve("resources/org/a.txt"), "text of a");
+    void libraryStepWithRetrieverProvidesClassesAndResources() throws IOException {
+        Files.createDirectories(directory.resolve("resources/org"));
+        Files.writeString(directory.resolve("resources/org/a.txt"), "text of a");
         Rehearsed r = withLibrary()
                 .run("def lib = library(identifier: 'acme@main', retriever: modernSCM([$class: 'GitSCMSource',"
                         + " remote: 'https://git.test/acme.git']))\n"
@@ -153,8 +153,9 @@ class SharedCodeTest {
     }
 
     @Test
-    void saysWhereAClassOfALibraryIsWrong() throws IOException {
-        Files.writeString(folder.resolve("src/org/acme/Bad.groovy"), "package org.acme\nclass Bad {\n  def x( {\n}\n");
+    void reportsThePositionOfAnErrorInALibraryClass() throws IOException {
+        Files.writeString(
+                directory.resolve("src/org/acme/Bad.groovy"), "package org.acme\nclass Bad {\n  def x( {\n}\n");
 
         assertThatThrownBy(() -> withLibrary().run("@Library('acme') _\nimport org.acme.Bad\nnew Bad()"))
                 .isInstanceOf(UsageError.class)
@@ -170,7 +171,7 @@ class SharedCodeTest {
     }
 
     @Test
-    void assumesAFileOfAnotherRepositoryThatIsLoaded() {
+    void assumesALoadedFileFromAnotherRepository() {
         Rehearsed r = new Rehearsed()
                 .run(
                         "node { git 'https://git.test/tools.git'\n def d = load 'ci/deploy.groovy'\n d.toProd(app: 'x') }");
@@ -181,8 +182,8 @@ class SharedCodeTest {
     }
 
     @Test
-    void saysWhereALoadedFileIsWrong() throws IOException {
-        Files.writeString(folder.resolve("bad.groovy"), "def x() {\n  ecko 'x'\n}\nreturn this");
+    void reportsThePositionOfAnErrorInALoadedFile() throws IOException {
+        Files.writeString(directory.resolve("bad.groovy"), "def x() {\n  ecko 'x'\n}\nreturn this");
 
         assertThat(withLibrary().run("node { load('bad.groovy').x() }").failure())
                 .startsWith("bad.groovy:2:3: no step 'ecko'; did you mean 'echo'?");

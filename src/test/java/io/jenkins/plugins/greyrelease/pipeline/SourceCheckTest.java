@@ -29,15 +29,15 @@ class SourceCheckTest {
     }
 
     @Test
-    void looksIntoMethodsBranchesAndLoops() {
+    void checksMethodsBranchesAndLoops() {
         String text = "def f() {\n  ecko 'x'\n}\ndef b = [:]\nb['x'] = { ecko 'y' }\n[1].each { ecko it }\nparallel b";
 
         assertThat(Loaded.problemsOfARun(text).lines()).hasSize(3);
     }
 
     @Test
-    void isSilentWhereANameMayBeGood() {
-        List<String> good = List.of(
+    void acceptsNamesThatMayBeValid() {
+        List<String> valid = List.of(
                 "def f(x) { echo x }\nf('a')",
                 "def c = { echo 'x' }\nc()",
                 "helper = { x -> echo x }\nhelper('y')",
@@ -48,7 +48,7 @@ class SourceCheckTest {
                 "println 'x'\nprintf('%s', 'y')\nsleep 1",
                 "@NonCPS\ndef f(l) { l.sort { a, b -> a <=> b } }\nf([2, 1])",
                 "class A { def go() { help() }\n def help() { 1 } }\nnew A().go()");
-        for (String text : good) {
+        for (String text : valid) {
             assertThatCode(() -> Pipeline.load(
                             text, "Jenkinsfile", CommonSteps.registry(InputGate.ALWAYS), PipelineOptions.defaults()))
                     .as(text)

@@ -124,7 +124,7 @@ class StepBindingTest {
     /** Other required parameters may come from the job's defaults. */
     @ParameterizedTest
     @MethodSource("steps")
-    void declarativeDemandsOnlyARequiredSoleParameter(String name) throws Exception {
+    void declarativeRequiresOnlyARequiredSoleParameter(String name) throws Exception {
         StepSpec spec = spec(name);
         assertThat(new JenkinsBinding(spec).validates(Syntax.NAMED, Set.of()))
                 .isEqualTo(spec.sole().isEmpty() || spec.hasOptionalSole());
@@ -132,7 +132,7 @@ class StepBindingTest {
 
     @ParameterizedTest
     @MethodSource("steps")
-    void aBlockIsAcceptedAndDemandedAsTheSpecSays(String name) throws Exception {
+    void blockIsAllowedOrRequiredAccordingToTheSpec(String name) throws Exception {
         StepSpec spec = spec(name);
         JenkinsBinding jenkins = new JenkinsBinding(spec);
         assertThat(jenkins.invokeStep(List.of(valid(name)), true).isPresent()).isEqualTo(spec.takesBlock());
@@ -201,7 +201,7 @@ class StepBindingTest {
     }
 
     @Test
-    void whatDeclarativeRejectsIsReportedEvenInASkippedStage() {
+    void invalidDeclarativeCallIsReportedEvenInASkippedStage() {
         Map<String, String> problems = Map.of(
                 "pdbGuard(map)", "pdbGuard: a Declarative Pipeline needs each parameter name written in the call",
                 "canaryBatch('cart') { }", "canaryBatch: a Declarative Pipeline needs each parameter name",

@@ -32,7 +32,7 @@ class PlanJsonTest {
     }
 
     @Property(tries = 100)
-    void readsWhatItWrote(
+    void planSurvivesARoundTrip(
             @ForAll Spread spread, @ForAll @Size(min = 1, max = 4) List<@IntRange(max = 50) Integer> pods) {
         Plan plan = plan(spread, pods.toArray(Integer[]::new));
         assertThat(PlanJson.read("plan.json", PlanJson.write(plan))).isEqualTo(plan);
@@ -48,18 +48,18 @@ class PlanJsonTest {
         "even, dd5aada29a6ffc775113435abb200e761b26712fd4c8b71bae18ff5a3ff8e89e",
         "fill, 4d2a18fd7d81a84e2ffca11f585eda42444dfa8b4a081b4f5b0a11b58f3418bc"
     })
-    void aPlanThatWasKeptIsReadAndWrittenAsItWas(String spread, String hash) throws IOException {
-        String kept;
+    void storedPlanKeepsItsHashAndFormat(String spread, String hash) throws IOException {
+        String stored;
         try (InputStream file = PlanJsonTest.class.getResourceAsStream("kept-" + spread + ".json")) {
-            kept = new String(file.readAllBytes(), StandardCharsets.UTF_8);
+            stored = new String(file.readAllBytes(), StandardCharsets.UTF_8);
         }
-        Plan plan = PlanJson.read("plan.json", kept);
+        Plan plan = PlanJson.read("plan.json", stored);
         assertThat(plan.hash()).isEqualTo(hash);
-        assertThat(PlanJson.write(plan)).isEqualTo(kept);
+        assertThat(PlanJson.write(plan)).isEqualTo(stored);
     }
 
     @Test
-    void refusesAPlanThatWasEdited() {
+    void rejectsAnEditedPlan() {
         String json = PlanJson.write(plan(Spread.SEQUENCE, 10));
         assertThatThrownBy(() -> PlanJson.read("plan.json", json.replace("\"to\" : 5", "\"to\" : 9")))
                 .isInstanceOf(BadArgumentsException.class)
@@ -69,7 +69,7 @@ class PlanJsonTest {
     }
 
     @Test
-    void aPlanThatWasResizedOnTheWayIsNotKeptSinceItCouldNotBeReadAgain() {
+    void planResizedDuringItsReleaseCannotBeWritten() {
         Plan plan = plan(Spread.SEQUENCE, 10);
         Plan resized = plan.resized(Map.of("c0", 20), plan.waves().subList(0, 2), Map.of());
         assertThatThrownBy(() -> PlanJson.write(resized))
@@ -80,7 +80,7 @@ class PlanJsonTest {
     }
 
     @Test
-    void saysWhereItIsNoPlan() {
+    void rejectsInvalidPlanFiles() {
         for (String wrong : List.of("", "{", "[]", "null", "{\"kind\": \"x\"}", "{\"kindd\": 1}", "3")) {
             assertThatThrownBy(() -> PlanJson.read("plan.json", wrong))
                     .isInstanceOf(BadArgumentsException.class)

@@ -49,7 +49,7 @@ class PlanPropertiesTest {
     }
 
     @Property(tries = 300)
-    void anEvenWaveLeavesNoClusterAWholePodFromItsShare(
+    void evenWavesKeepEveryClusterWithinOnePodOfItsShare(
             @ForAll("batches") List<BatchSize> batches,
             @ForAll @Size(min = 1, max = 4) List<@IntRange(min = 1, max = 40) Integer> totals) {
         Plan plan = plan(batches, Spread.EVEN, totals);
@@ -66,7 +66,7 @@ class PlanPropertiesTest {
     }
 
     @Property(tries = 300)
-    void resizingKeepsDoneWavesAndStillEndsAtTheTotalOrAtWhatIsThere(
+    void resizingKeepsCompletedWavesAndEndsAtTheDesiredOrReachedCount(
             @ForAll("batches") List<BatchSize> batches,
             @ForAll Spread spread,
             @ForAll @Size(3) List<@IntRange(max = 30) Integer> before,
@@ -75,14 +75,14 @@ class PlanPropertiesTest {
         Plan plan = plan(batches, spread, before);
         List<Wave> finished =
                 plan.waves().subList(0, Math.min(done, plan.waves().size()));
-        Map<String, Integer> had = new LinkedHashMap<>();
-        finished.forEach(w -> w.targets().forEach(t -> had.put(t.cluster(), t.to())));
-        Map<String, Integer> wanted = totals(after);
-        Plan resized = plan.resized(wanted, finished, Map.of());
+        Map<String, Integer> alreadyReached = new LinkedHashMap<>();
+        finished.forEach(w -> w.targets().forEach(t -> alreadyReached.put(t.cluster(), t.to())));
+        Map<String, Integer> newDesired = totals(after);
+        Plan resized = plan.resized(newDesired, finished, Map.of());
         Map<String, Integer> reached = new LinkedHashMap<>();
         resized.waves().forEach(w -> w.targets().forEach(t -> reached.put(t.cluster(), t.to())));
-        wanted.forEach((cluster, pods) ->
-                assertThat(reached.get(cluster)).isEqualTo(Math.max(pods, had.getOrDefault(cluster, 0))));
+        newDesired.forEach((cluster, pods) ->
+                assertThat(reached.get(cluster)).isEqualTo(Math.max(pods, alreadyReached.getOrDefault(cluster, 0))));
         if (spread != Spread.SEQUENCE) {
             assertThat(resized.waves().subList(0, finished.size()))
                     .extracting(Wave::targets)

@@ -32,7 +32,7 @@ class PlanTest {
     }
 
     @Test
-    void sequenceServesClusterAfterCluster() {
+    void sequenceReleasesOneClusterAfterAnother() {
         Plan plan = Plan.of(request(ONE_FOUR_FIVE, Spread.SEQUENCE, true, "a", "b"), desired("a", 10, "b", 10));
         assertThat(sizes(plan)).containsExactly(1, 4, 5, 1, 4, 5);
         assertThat(plan.wavesOf("b"))
@@ -51,7 +51,7 @@ class PlanTest {
     }
 
     @Test
-    void fillServesTheFirstClusterFirst() {
+    void fillCompletesTheFirstClusterFirst() {
         Plan plan = Plan.of(
                 request(List.of(new Pods(4), new Rest()), Spread.FILL, false, "a", "b"), desired("a", 10, "b", 10));
         assertThat(plan.waves().get(0).targets()).containsExactly(new Wave.Target("a", 0, 4));
@@ -60,7 +60,7 @@ class PlanTest {
     }
 
     @Test
-    void unequalClustersShareThreePodsAsTheWorkedExampleSays() {
+    void unequalClustersSharePodsAsInTheWorkedExample() {
         Plan plan = Plan.of(
                 request(List.of(new Pods(1), new Pods(1), new Pods(1), new Rest()), Spread.EVEN, false, "a", "b"),
                 desired("a", 6, "b", 3));
@@ -70,7 +70,7 @@ class PlanTest {
     }
 
     @Test
-    void percentagesThatMakeUpTheWholeAreNotBeyondItBecauseTheyRoundUp() {
+    void strictPlanIgnoresExcessFromRoundingUp() {
         List<BatchSize> thirds = List.of(new Percent(34), new Percent(33), new Percent(33));
         assertThat(sizes(Plan.of(request(thirds, Spread.SEQUENCE, true, "a"), desired("a", 10))))
                 .containsExactly(4, 4, 2);
@@ -79,13 +79,13 @@ class PlanTest {
     }
 
     @Test
-    void aTotalThatGrowsBeforeTheFirstBatchIsDoneGoesIntoTheLast() {
+    void podsAddedBeforeTheFirstBatchGoToTheLastBatch() {
         Plan plan = Plan.of(request(ONE_FOUR_FIVE, Spread.SEQUENCE, false, "a"), desired("a", 10));
         assertThat(sizes(plan.resized(desired("a", 20), List.of(), Map.of()))).containsExactly(1, 4, 15);
     }
 
     @Test
-    void percentagesAreCountedAnewAfterAResize() {
+    void percentagesAreRecalculatedAfterAResize() {
         List<BatchSize> halves = List.of(new Percent(10), new Percent(50), new Rest());
         Plan plan = Plan.of(request(halves, Spread.SEQUENCE, false, "a"), desired("a", 10));
         assertThat(sizes(plan.resized(desired("a", 40), plan.waves().subList(0, 1), Map.of())))
@@ -93,7 +93,7 @@ class PlanTest {
     }
 
     @Test
-    void podsThatAreWantedAfterTheLastBatchMakeOneMore() {
+    void podsAddedAfterTheLastBatchFormAnExtraBatch() {
         Plan plan = Plan.of(request(ONE_FOUR_FIVE, Spread.SEQUENCE, false, "a"), desired("a", 10));
         assertThat(sizes(plan.resized(desired("a", 12), plan.waves(), Map.of())))
                 .containsExactly(1, 4, 5, 2);
@@ -107,14 +107,14 @@ class PlanTest {
     }
 
     @Test
-    void aDoneWaveOfNoPodsStaysWhenPodsAreWantedLater() {
+    void completedEmptyWaveIsKeptAfterScalingUp() {
         Plan plan = Plan.of(request(ONE_FOUR_FIVE, Spread.SEQUENCE, false, "a"), desired("a", 0));
         assertThat(sizes(plan.resized(desired("a", 10), plan.waves(), Map.of())))
                 .containsExactly(0, 4, 6);
     }
 
     @Test
-    void aBatchThatAddsNothingVanishes() {
+    void emptyBatchesAreDropped() {
         List<BatchSize> fifths =
                 List.of(new Percent(20), new Percent(20), new Percent(20), new Percent(20), new Percent(20));
         Plan plan = Plan.of(request(fifths, Spread.SEQUENCE, false, "a"), desired("a", 3));
@@ -129,7 +129,7 @@ class PlanTest {
     }
 
     @Test
-    void batchesThatMissTheTotalSayByHowMuchInEveryCluster() {
+    void insufficientBatchesAreReportedForEveryCluster() {
         PlanRequest request = request(List.of(new Pods(1), new Pods(4)), Spread.SEQUENCE, false, "a", "b");
         assertThatThrownBy(() -> Plan.of(request, desired("a", 10, "b", 7)))
                 .isInstanceOf(BadArgumentsException.class)
@@ -138,7 +138,7 @@ class PlanTest {
     }
 
     @Test
-    void batchesBeyondTheTotalAreCutUnlessStrict() {
+    void excessBatchesAreTruncatedUnlessStrict() {
         assertThat(sizes(Plan.of(request(ONE_FOUR_FIVE, Spread.SEQUENCE, false, "a"), desired("a", 7))))
                 .containsExactly(1, 4, 2);
         PlanRequest strict = request(ONE_FOUR_FIVE, Spread.SEQUENCE, true, "a");
@@ -146,7 +146,7 @@ class PlanTest {
     }
 
     @Test
-    void aGrownTotalGoesIntoTheLastBatchAndDoneOnesStay() {
+    void resizingChangesLaterBatchesAndKeepsCompletedOnes() {
         Plan plan = Plan.of(request(ONE_FOUR_FIVE, Spread.SEQUENCE, false, "a"), desired("a", 10));
         assertThat(sizes(plan.resized(desired("a", 20), plan.waves().subList(0, 1), Map.of())))
                 .containsExactly(1, 4, 15);
@@ -155,7 +155,7 @@ class PlanTest {
     }
 
     @Test
-    void theHashIsOfTheRequestAloneAndStable() {
+    void hashDoesNotDependOnPodCounts() {
         PlanRequest request = request(ONE_FOUR_FIVE, Spread.SEQUENCE, false, "a");
         assertThat(Plan.of(request, desired("a", 10)).hash())
                 .isEqualTo(Plan.of(request, desired("a", 9)).hash())
@@ -175,7 +175,7 @@ class PlanTest {
     }
 
     @Test
-    void theTableHasClustersWithoutPodsLastAndThePlanStaysAsItWasAsked() {
+    void tableListsEmptyClustersLastWithoutReorderingThePlan() {
         Plan plan = Plan.of(request(List.of(new Rest()), Spread.SEQUENCE, false, "a", "b"), desired("a", 0, "b", 3));
         assertThat(plan.table()).isEqualTo("""
                         wave  batch  cluster  pods
@@ -188,7 +188,7 @@ class PlanTest {
     }
 
     @Test
-    void theTableGrowsWithTheStepsOfAFleetAndItsLinesDoNot() {
+    void tableOfALargeFleetGrowsInRowsNotInWidth() {
         List<BatchSize> batches = List.of(new Pods(1), new Pods(4), new Rest());
         Map<String, Integer> fleet = new LinkedHashMap<>();
         IntStream.range(0, 2000).forEach(i -> fleet.put("gd9-cluster-" + i, 10));
@@ -216,7 +216,7 @@ class PlanTest {
     }
 
     @Test
-    void aClusterThatLostItsPodsDoesNotJoinAWaveThatIsDone() {
+    void clusterScaledToZeroDoesNotJoinACompletedWave() {
         Plan plan = Plan.of(
                 request(List.of(new Pods(2), new Rest()), Spread.FILL, false, "a", "b"), desired("a", 2, "b", 3));
         Plan resized = plan.resized(desired("a", 2, "b", 0), plan.waves().subList(0, 1), Map.of());

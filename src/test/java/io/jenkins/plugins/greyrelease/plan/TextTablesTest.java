@@ -18,7 +18,7 @@ class TextTablesTest {
     }
 
     @Test
-    void aLongNameMovesItsOwnRowOnly() {
+    void longCellShiftsOnlyItsOwnRow() {
         assertThat(TextTables.fitted(ROWS, 60, "      ")).isEqualTo("""
                         !  shop/cart  cart:1.9  gd9-a
                         !             cart:2.0  gd9-b

@@ -28,19 +28,19 @@ class BudgetWatchTest {
     private final SimulatedFleet fleet =
             new SimulatedFleet(List.of(ClusterSpec.simulated("a")), time, new SplittableRandom(1));
     private final ApiServer server = fleet.cluster("a").server();
-    private Duration began;
+    private Duration startedAt;
 
     @BeforeEach
     void tenPodsWithABudgetOfAQuarter() {
         CART.createIn(server);
         assertThat(fleet.settle(time, Duration.ofMinutes(5))).isTrue();
         time.advance(Duration.ofMinutes(1));
-        began = time.elapsed();
+        startedAt = time.elapsed();
     }
 
     private BudgetWatch watch() {
         Deployment app = server.get(Kind.DEPLOYMENT, "shop", "cart");
-        return new BudgetWatch(server, app, "cart", () -> time.elapsed().minus(began));
+        return new BudgetWatch(server, app, "cart", () -> time.elapsed().minus(startedAt));
     }
 
     private PodDisruptionBudgetBuilder budget() {
@@ -56,7 +56,7 @@ class BudgetWatchTest {
     }
 
     @Test
-    void aBudgetThatAlwaysLetsAPodGoHasNoBlocks() {
+    void budgetThatAlwaysAllowsEvictionHasNoBlocks() {
         BudgetWatch watch = watch();
         time.advance(Duration.ofMinutes(10));
         assertThat(watch.budgets())
@@ -64,10 +64,10 @@ class BudgetWatchTest {
     }
 
     @Test
-    void aBudgetThatNeverDoesIsOneBlockFromBeginToEnd() {
+    void budgetThatNeverAllowsEvictionBlocksThroughout() {
         allow(0);
         time.advance(Duration.ofMinutes(1));
-        began = time.elapsed();
+        startedAt = time.elapsed();
         BudgetWatch watch = watch();
         time.advance(Duration.ofMinutes(10));
         assertThat(watch.budgets())
@@ -80,10 +80,10 @@ class BudgetWatchTest {
     }
 
     @Test
-    void podsThatComeUpTakeFromTheBudgetUntilTheyServe() {
+    void startingPodsUseUpTheBudgetUntilTheyAreReady() {
         allow(1);
         time.advance(Duration.ofMinutes(1));
-        began = time.elapsed();
+        startedAt = time.elapsed();
         BudgetWatch watch = watch();
         CART.moveTo(server, "registry/shop/cart:2.0");
         assertThat(fleet.settle(time, Duration.ofMinutes(5))).isTrue();
@@ -96,7 +96,7 @@ class BudgetWatchTest {
     }
 
     @Test
-    void ofTwoBudgetsOverThePodsKubernetesEvictsNoneUntilOneGoes() {
+    void overlappingBudgetsBlockUntilOneIsDeleted() {
         server.create(
                 SimulatedCluster.OWNER,
                 Kind.PDB,
@@ -122,7 +122,7 @@ class BudgetWatchTest {
     }
 
     @Test
-    void aBudgetOverOtherPodsIsNotTheApps() {
+    void budgetForOtherPodsIsIgnored() {
         PodDisruptionBudget others = budget().editSpec()
                 .withNewSelector()
                 .addToMatchLabels("app", "other")

@@ -51,7 +51,7 @@ class RehearsalTest {
     }
 
     @Test
-    void stepsAndAssumptionsStandInTheTrace() {
+    void traceContainsStepsAndAssumptions() {
         Trace trace = run("node { stage('Test') { sh 'make check' } }").trace();
         assertThat(trace.result()).isEqualTo("SUCCESS");
         assertThat(trace.steps()).extracting(StepSpan::name).contains("stage", "sh");
@@ -63,7 +63,7 @@ class RehearsalTest {
     }
 
     @Test
-    void rehearsalStopsAndReportsWritesWithoutEnd() {
+    void rehearsalStopsAndReportsEndlessWrites() {
         EngineFactory runaway = (fleet, registries, scheduler, ids) -> {
             rewriteForever(fleet.members().get(0).cluster());
             return new ReleaseEngine(() -> fleet, scheduler, ids, "test");
@@ -84,7 +84,7 @@ class RehearsalTest {
     }
 
     @Test
-    void aQualityGateIsWalkedThroughAndItsTroublesCanBeRehearsed() {
+    void qualityGatePassesUnlessAFaultFailsOrDelaysIt() {
         String jenkinsfile = "echo sonarGate(project: 'cart').status";
         Trace good = run(jenkinsfile).trace();
         assertThat(good.result()).as(TraceText.of(good)).isEqualTo("SUCCESS");
@@ -108,7 +108,7 @@ class RehearsalTest {
     }
 
     @Test
-    void aChangeTicketIsWalkedThroughAndClosedWhereAFaultSaysSo() {
+    void changeTicketStepsPassUnlessAFaultClosesTheTicket() {
         String jenkinsfile = "def change = jiraChange(issue: 'CHG-1', require: 'Approved', transition: 'In Progress',"
                 + " comment: 'begins')\nsleep 600\njiraChange issue: change.issue, comment: 'still at it'";
         assertThat(run(jenkinsfile).trace().result()).isEqualTo("SUCCESS");
@@ -122,7 +122,7 @@ class RehearsalTest {
     }
 
     @Test
-    void clustersAndAppsThatTheJenkinsfileNamesAreMadeUpAndSaidToBe() {
+    void clustersAndAppsAreGeneratedAndReported() {
         RehearsalResult result = run("def where = ['gd9-a', 'gd9-b']\n"
                 + "manualApproval 'go on?'\n"
                 + "if (false) { echo 'never' }\n"
@@ -146,7 +146,7 @@ class RehearsalTest {
     }
 
     @Test
-    void aRefusalNamesThePlaceAndChangesNothing() {
+    void rejectionIncludesThePositionAndChangesNothing() {
         RehearsalResult result =
                 run("canaryBatch(app: 'cart', image: 'r/cart:2', clusters: ['a', 'a']," + " batches: [1, 'rest']) { }");
         assertThat(result.refused().orElseThrow()).contains("Jenkinsfile:1").contains("clusters: 'a': is named twice");
@@ -154,7 +154,7 @@ class RehearsalTest {
     }
 
     @Test
-    void aTypingMistakeInAStepsNameIsToldWithTheNameThatWasMeant() {
+    void misspelledStepIsReportedWithASuggestion() {
         assertThatThrownBy(() -> run("canaryBach(app: 'cart') { }"))
                 .isInstanceOf(UsageError.class)
                 .hasMessageContaining("canaryBatch");
@@ -172,7 +172,7 @@ class RehearsalTest {
     }
 
     @Test
-    void aQuorumIsSoManyVotesAndWhatARehearsalCannotCheckIsAssumed() {
+    void quorumGetsEnoughVotesAndUncheckableRulesAreAssumed() {
         Trace trace = run("def r = manualApproval(message: 'go?', quorum: 2, separateDuties: true, issue: 'OPS-1')\n"
                         + "echo \"${r.votes.size()} votes\"\nif (!r.approved || r.votes.size() != 2) { error 'no' }")
                 .trace();
@@ -186,7 +186,7 @@ class RehearsalTest {
     }
 
     @Test
-    void oneNoEndsAnApprovalWhateverTheQuorum() {
+    void oneRejectionEndsAnApprovalRegardlessOfQuorum() {
         List<String> asked = new ArrayList<>();
         InputGate once = (question, answer) -> {
             asked.add(question.message());
@@ -202,7 +202,7 @@ class RehearsalTest {
     }
 
     @Test
-    void aQuorumThatIsNotReachedInTimeSaysHowManyVoted() {
+    void approvalTimeoutReportsTheNumberOfVotes() {
         InputGate slow = (question, answer) -> {
             if (question.message().contains("1 of 2")) {
                 answer.accept(InputGate.Decision.yes("ann", Map.of()));
@@ -218,7 +218,7 @@ class RehearsalTest {
     }
 
     @Test
-    void aTagThatIsReleasedAsWrittenIsAssumedADigestIsNot() {
+    void imageTagIsRecordedAsAnAssumptionButADigestIsNot() {
         String release = "canaryBatch(app: 'cart', image: '%s', clusters: ['a'], batches: [1, 'rest']) { }";
         assertThat(run(release.formatted("r/cart:2")).trace().assumptions())
                 .extracting(each -> each.step() + " " + each.text())

@@ -19,12 +19,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ReleasePropertiesTest {
 
     static LongStream seeds() {
-        LongStream drawn = LongStream.range(0, Long.getLong("grey.stories", 600))
-                .map(story -> Long.getLong("grey.firstStory", 0) + story);
+        LongStream seeds = LongStream.range(0, Long.getLong("grey.stories", 600))
+                .map(index -> Long.getLong("grey.firstStory", 0) + index);
         // Regression seeds. 4276: a cluster is scaled up after its release has ended. 11433: the next process gets a
         // rejection, and one error in the only cluster that has the release. 17243 and 19521: that cluster is
         // unreachable for the next process.
-        return LongStream.concat(drawn, LongStream.of(4276, 11433, 17243, 19521))
+        return LongStream.concat(seeds, LongStream.of(4276, 11433, 17243, 19521))
                 .distinct();
     }
 

@@ -23,21 +23,21 @@ class AdviceOnOtherReleasesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void whoSaysSupersedeAsARefusalAdvisesReleasesAfterTheOtherWentBack(boolean sameProcess) {
+    void advisedSupersedeReleasesAfterRollingBackTheOther(boolean sameProcess) {
         Rig rig = new Rig(18, CLUSTER).app("cart", 4).settled();
         rig.judge = batch -> new CompletableFuture<>();
         Map<String, Object> given = new TreeMap<>(Map.of("app", "cart", "namespace", Rig.NS, "image", "cart:v2"));
         given.put("batches", List.of(1, "rest"));
-        ReleaseEngine first = rig.rollouts();
+        ReleaseEngine first = rig.newEngine();
         Release before = first.start(Advised.spec(CLUSTER, given), rig, IfBusy.REFUSE);
-        rig.untilSaid("BATCH_REACHED gd9-a batch 1");
-        ReleaseEngine second = sameProcess ? first : rig.rollouts();
+        rig.untilLogged("BATCH_REACHED gd9-a batch 1");
+        ReleaseEngine second = sameProcess ? first : rig.newEngine();
         given.put("image", "cart:v3");
 
         ReleaseResult refused = rig.end(second.start(Advised.spec(CLUSTER, given), rig, ifBusy(given)));
         assertThat(refused.outcome()).isEqualTo(Outcome.REFUSED);
-        Advised.take(refused.reason().substring(refused.reason().indexOf("say supersede")), given);
-        rig.invariants.began("cart");
+        Advised.parseInto(refused.reason().substring(refused.reason().indexOf("say supersede")), given);
+        rig.invariants.releaseStarted("cart");
         rig.judge = batch -> CompletableFuture.completedFuture(new Verdict.Passed());
         Release newer = second.start(Advised.spec(CLUSTER, given), rig, ifBusy(given));
 
@@ -52,7 +52,7 @@ class AdviceOnOtherReleasesTest {
     }
 
     @Test
-    void whoNamesTheVersionThatARefusalOffersGoesBackToIt() {
+    void rollbackToAdvisedVersionSucceeds() {
         Rig rig = new Rig(19, CLUSTER, "nh-a").app("cart", 2).settled();
         release(rig, "cart:v0", "nh-a");
         release(rig, "cart:v2", CLUSTER, "nh-a");
@@ -60,7 +60,7 @@ class AdviceOnOtherReleasesTest {
 
         ReleaseResult refused = rig.end(rig.start(RollbackArgs.from(given).spec(List.of(CLUSTER, "nh-a"))));
         assertThat(refused.outcome()).as(rig::tail).isEqualTo(Outcome.REFUSED);
-        Advised.take(refused.reason().substring(refused.reason().indexOf(" to: '")), given);
+        Advised.parseInto(refused.reason().substring(refused.reason().indexOf(" to: '")), given);
         assertThat(given).containsKey("to");
         ReleaseResult back = rig.end(rig.start(RollbackArgs.from(given).spec(List.of(CLUSTER, "nh-a"))));
 
@@ -68,7 +68,7 @@ class AdviceOnOtherReleasesTest {
     }
 
     private static void release(Rig rig, String image, String... clusters) {
-        rig.invariants.began("cart");
+        rig.invariants.releaseStarted("cart");
         ReleaseSpec spec =
                 rig.specs("cart", Rig.rest()).image(image).clusters(clusters).build();
         assertThat(rig.end(rig.start(spec)).outcome()).as(rig::tail).isEqualTo(Outcome.RELEASED);

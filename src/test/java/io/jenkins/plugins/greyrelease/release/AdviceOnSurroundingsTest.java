@@ -35,19 +35,19 @@ class AdviceOnSurroundingsTest {
     }
 
     @Test
-    void aNameOfTheLengthThatIsAdvisedIsShortEnough() {
+    void nameOfAdvisedLengthIsAccepted() {
         String tooLong = "a".repeat(63);
         rig.app(tooLong, 1).settled();
-        Matcher most =
+        Matcher maxLength =
                 Pattern.compile("the app's name may have (\\d+)").matcher(refused(rig.specs(tooLong, Rig.rest())));
-        assertThat(most.find()).isTrue();
-        String longest = "b".repeat(Integer.parseInt(most.group(1)));
+        assertThat(maxLength.find()).isTrue();
+        String longest = "b".repeat(Integer.parseInt(maxLength.group(1)));
         rig.app(longest, 1).settled();
         released(rig.specs(longest, Rig.rest()));
     }
 
     @Test
-    void aServiceThatSelectsByLabelsThatBothHaveReachesTheNewPods() {
+    void serviceSelectingSharedLabelsIsAccepted() {
         rig.app(CLUSTER, tier("web", "cart:v1")).settled();
         Specs api = rig.specs("cart", Rig.rest()).manifest(tier("api", "cart:v2"));
         assertThat(refused(api))
@@ -73,12 +73,12 @@ class AdviceOnSurroundingsTest {
     }
 
     @Test
-    void theRightsThatAreNamedAreAllThatAreMissing() {
+    void grantingReportedPermissionsIsSufficient() {
         rig.app("cart", 2).settled();
         List<PolicyRule> reading = Granted.role("release.yaml").getRules();
         reading.forEach(rule -> rule.getVerbs().retainAll(List.of("get", "list", "watch")));
-        Rbac rights = rig.servers.get(CLUSTER).rbac();
-        rights.grant(SimulatedClusterPort.WHO, Rig.NS, reading);
+        Rbac rbac = rig.servers.get(CLUSTER).rbac();
+        rbac.grant(SimulatedClusterPort.WHO, Rig.NS, reading);
         Matcher missing = Pattern.compile("no right to ([a-z, ]+) ([a-z]+)\\.?(\\S*) in namespace")
                 .matcher(refused(rig.specs("cart", Rig.rest())));
         while (missing.find()) {
@@ -87,7 +87,7 @@ class AdviceOnSurroundingsTest {
                     .withResources(missing.group(2))
                     .withApiGroups(missing.group(3))
                     .build();
-            rights.grant(SimulatedClusterPort.WHO, Rig.NS, List.of(rule));
+            rbac.grant(SimulatedClusterPort.WHO, Rig.NS, List.of(rule));
         }
         released(rig.specs("cart", Rig.rest()));
     }

@@ -68,12 +68,12 @@ class AdviceTest {
             return new Refusal(name, before, around, Map.of(argument, value), advice, deed);
         }
 
-        Refusal says(String words) {
-            return new Refusal(name, before, around, given, words, null);
+        Refusal advises(String expectedAdvice) {
+            return new Refusal(name, before, around, given, expectedAdvice, null);
         }
 
-        Refusal says(String words, Consumer<Rig> done) {
-            return new Refusal(name, before, around, given, words, done);
+        Refusal says(String expectedAdvice, Consumer<Rig> done) {
+            return new Refusal(name, before, around, given, expectedAdvice, done);
         }
     }
 
@@ -141,7 +141,7 @@ class AdviceTest {
                 .endSpec();
     }
 
-    private static DeploymentBuilder beside(DeploymentBuilder app, String name, String image) {
+    private static DeploymentBuilder withSidecar(DeploymentBuilder app, String name, String image) {
         return app.editSpec()
                 .editTemplate()
                 .editSpec()
@@ -166,44 +166,44 @@ class AdviceTest {
         Refusal twice = Refusal.of("a quota for twice the pods", strategy(1, 0))
                 .with(rig -> quota(rig, 6))
                 .given("capacity", "surge");
-        Refusal two = Refusal.of("two images", app -> beside(app, "proxy", "proxy:v1"))
+        Refusal two = Refusal.of("two images", app -> withSidecar(app, "proxy", "proxy:v1"))
                 .given("image", "another:v2");
         Stream<Refusal> arguments = Stream.of(
-                still.says("maxUnavailable: 1"),
-                still.says("maxSurge: 1"),
-                whole.says("maxSurge: 1"),
-                whole.says("capacity: 'replace'"),
-                most.says("capacity: 'replace', maxSurge: 0 and maxUnavailable: 1"),
+                still.advises("maxUnavailable: 1"),
+                still.advises("maxSurge: 1"),
+                whole.advises("maxSurge: 1"),
+                whole.advises("capacity: 'replace'"),
+                most.advises("capacity: 'replace', maxSurge: 0 and maxUnavailable: 1"),
                 most.says("raise the maximum", rig -> edit(rig, 8)),
-                slow.says("kubectl patch"),
+                slow.advises("kubectl patch"),
                 Refusal.of("pods that the owner wants ready for long", app -> app.editSpec()
                                 .withMinReadySeconds(900)
                                 .withProgressDeadlineSeconds(1500)
                                 .endSpec())
-                        .says("say progressDeadline: '25m'"),
+                        .advises("say progressDeadline: '25m'"),
                 slow.says("release with a smaller minReadySeconds", rig -> {}),
                 room.says("release with a smaller maxSurge", rig -> {}),
                 room.says("raise the quota", AdviceTest::raise),
-                twice.says("capacity: 'replace'"),
+                twice.advises("capacity: 'replace'"),
                 two.says("name the container", rig -> {}));
-        return Stream.concat(arguments, ofTheCluster());
+        return Stream.concat(arguments, fixedInCluster());
     }
 
     /** Rejections that are fixed in the cluster rather than with arguments. */
-    private static Stream<Refusal> ofTheCluster() {
+    private static Stream<Refusal> fixedInCluster() {
         return Stream.of(
                 Refusal.of("Recreate", app -> app.editSpec()
                                 .withNewStrategy()
                                 .withType("Recreate")
                                 .endStrategy()
                                 .endSpec())
-                        .says("kubectl patch"),
+                        .advises("kubectl patch"),
                 Refusal.of("paused", app -> app.editSpec().withPaused(true).endSpec())
-                        .says("kubectl rollout resume"),
+                        .advises("kubectl rollout resume"),
                 Refusal.of("Argo CD", app -> app.editMetadata()
                                 .addToLabels("argocd.argoproj.io/instance", "shop")
                                 .endMetadata())
-                        .says("gitops: 'handled'"),
+                        .advises("gitops: 'handled'"),
                 Refusal.of("a volume for one node", app -> mounted(app, "one"))
                         .with(rig -> claim(rig, "one", "ReadWriteOnce"))
                         .says("use one that is ReadWriteMany", rig -> {
@@ -286,7 +286,7 @@ class AdviceTest {
 
     @ParameterizedTest
     @MethodSource("refusals")
-    void whoDoesWhatARefusalAdvisesCanRelease(Refusal refusal) {
+    void releaseStartsAfterFollowingAdvice(Refusal refusal) {
         Rig rig = new Rig(17, CLUSTER);
         rig.maxUnavailable = "1";
         rig.app(
@@ -308,7 +308,7 @@ class AdviceTest {
 
         rig.judge = batch -> new CompletableFuture<>();
         Release begun = rig.start(Advised.spec(CLUSTER, given));
-        rig.until(() -> begun.result().isDone() || rig.said("BATCH_REACHED gd9-a batch 1"));
+        rig.until(() -> begun.result().isDone() || rig.hasLogged("BATCH_REACHED gd9-a batch 1"));
         assertThat(begun.result()).as(rig::tail).isNotDone();
     }
 
@@ -323,9 +323,9 @@ class AdviceTest {
         } else if (refusal.advice().startsWith("kubectl")) {
             run(reason, rig);
             int more = reason.indexOf(" and say ");
-            Advised.take(more < 0 ? "" : reason.substring(more), given);
+            Advised.parseInto(more < 0 ? "" : reason.substring(more), given);
         } else {
-            Advised.take(refusal.advice(), given);
+            Advised.parseInto(refusal.advice(), given);
         }
     }
 

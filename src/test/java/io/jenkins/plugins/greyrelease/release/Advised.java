@@ -14,8 +14,8 @@ final class Advised {
     private Advised() {}
 
     /** Parses arguments in Jenkinsfile syntax from a message into {@code given}. */
-    static void take(String words, Map<String, Object> given) {
-        Matcher argument = ARGUMENT.matcher(words);
+    static void parseInto(String message, Map<String, Object> given) {
+        Matcher argument = ARGUMENT.matcher(message);
         while (argument.find()) {
             given.put(argument.group(1), value(argument.group(2)));
         }

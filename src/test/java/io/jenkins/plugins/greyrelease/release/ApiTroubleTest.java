@@ -16,14 +16,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** API server failures during a release. The release either completes or waits and reports what to do. */
 class ApiTroubleTest {
-    private static final String SICK = "gd9-b";
+    private static final String FAULTY = "gd9-b";
     private static final FaultEffect UNAUTHORIZED = new FaultEffect.Refuse(Reason.FORBIDDEN, 401, "Unauthorized", null);
 
     private static final FaultEffect UNTRUSTED =
             new FaultEffect.Refuse(Reason.UNTRUSTED, 0, "our client certificate has expired", null);
 
-    private final Rig rig = new Rig(97, "gd9-a", SICK).app("cart", 4).settled();
-    private final FaultyCluster port = rig.ports.get(SICK);
+    private final Rig rig = new Rig(97, "gd9-a", FAULTY).app("cart", 4).settled();
+    private final FaultyCluster port = rig.ports.get(FAULTY);
 
     private Release start() {
         return rig.start(rig.specs("cart", Rig.pods(1), Rig.pods(1), Rig.rest()).build());
@@ -33,18 +33,18 @@ class ApiTroubleTest {
         assertThat(rig.end(release).outcome()).as(rig::tail).isEqualTo(Outcome.RELEASED);
         rig.settled();
         rig.assertClean("gd9-a", "cart", "cart:v2", 4);
-        rig.assertClean(SICK, "cart", "cart:v2", 4);
+        rig.assertClean(FAULTY, "cart", "cart:v2", 4);
     }
 
     /**
      * Asserts that the release reports the fault and keeps all pods for half an hour, and completes once the fault is
      * removed.
      */
-    private void standsStillUntilHealed(Release release, String... words) {
+    private void assertBlockedUntilHealed(Release release, String... expectedStatus) {
         rig.time.advance(Duration.ofMinutes(30));
         assertThat(release.result()).as(rig::tail).isNotDone();
-        assertThat(release.status()).contains(words);
-        assertThat(rig.pods(SICK, "cart:v1") + rig.pods(SICK, "cart:v2")).isGreaterThanOrEqualTo(4);
+        assertThat(release.status()).contains(expectedStatus);
+        assertThat(rig.pods(FAULTY, "cart:v1") + rig.pods(FAULTY, "cart:v2")).isGreaterThanOrEqualTo(4);
         port.heal();
         released(release);
     }
@@ -53,9 +53,9 @@ class ApiTroubleTest {
     @Scenario("a cluster refuses (403) in the middle")
     void aRightThatIsTakenAwayHoldsTheReleaseUntilItIsGivenBack() {
         Release release = start();
-        rig.untilSaid("BATCH_STARTED " + SICK + " batch 2");
-        port.begin(Fault.always(call -> call.write() && call.kind().equals(Kind.DEPLOYMENT), Fault.forbidden()));
-        standsStillUntilHealed(release, "403 forbidden", "Give the rights back");
+        rig.untilLogged("BATCH_STARTED " + FAULTY + " batch 2");
+        port.start(Fault.always(call -> call.write() && call.kind().equals(Kind.DEPLOYMENT), Fault.forbidden()));
+        assertBlockedUntilHealed(release, "403 forbidden", "Give the rights back");
         assertThat(rig.log)
                 .filteredOn(line -> line.contains("PAUSED"))
                 .as("told once, not with every try")
@@ -66,19 +66,19 @@ class ApiTroubleTest {
     @Scenario("a cluster is read-only")
     void aClusterThatTakesNoWritesAtAllIsWaitedFor() {
         Release release = start();
-        rig.untilSaid("BATCH_STARTED " + SICK + " batch 2");
-        port.begin(Fault.always(Fault.WRITES, Fault.forbidden()));
-        standsStillUntilHealed(release, "403 forbidden");
+        rig.untilLogged("BATCH_STARTED " + FAULTY + " batch 2");
+        port.start(Fault.always(Fault.WRITES, Fault.forbidden()));
+        assertBlockedUntilHealed(release, "403 forbidden");
     }
 
     @Test
     @Scenario("a cluster is read-only")
     void aClusterThatIsReadOnlyWhenItsTurnComesIsWaitedFor() {
         Release release = start();
-        rig.untilSaid("BATCH_STARTED gd9-a batch 2");
-        port.begin(Fault.always(Fault.WRITES, Fault.forbidden()));
-        rig.untilSaid("CLUSTER_DONE gd9-a");
-        standsStillUntilHealed(release, "403 forbidden");
+        rig.untilLogged("BATCH_STARTED gd9-a batch 2");
+        port.start(Fault.always(Fault.WRITES, Fault.forbidden()));
+        rig.untilLogged("CLUSTER_DONE gd9-a");
+        assertBlockedUntilHealed(release, "403 forbidden");
     }
 
     @ParameterizedTest
@@ -86,26 +86,26 @@ class ApiTroubleTest {
     @Scenario("credentials expire mid-release")
     void expiredCredentialsAreToldOfAndWaitedFor(boolean watchesToo) {
         Release release = start();
-        rig.untilSaid("BATCH_STARTED " + SICK + " batch 2");
-        port.begin(Fault.always(Fault.ANY, UNAUTHORIZED));
+        rig.untilLogged("BATCH_STARTED " + FAULTY + " batch 2");
+        port.start(Fault.always(Fault.ANY, UNAUTHORIZED));
         if (watchesToo) {
             port.loseWatches();
         }
-        standsStillUntilHealed(release, "401 Unauthorized");
+        assertBlockedUntilHealed(release, "401 Unauthorized");
     }
 
     @Test
-    void aLoginThatIsRefusedFromTheBeginningIsSaidOnce() {
-        port.begin(Fault.always(Fault.ANY, UNAUTHORIZED));
+    void invalidCredentialsRejectReleaseAndNameClusterOnce() {
+        port.start(Fault.always(Fault.ANY, UNAUTHORIZED));
         ReleaseResult refused = rig.end(start());
         assertThat(refused.outcome()).isEqualTo(Outcome.REFUSED);
-        assertThat(refused.reason()).startsWith("cluster " + SICK + ": ").contains("401 Unauthorized");
-        assertThat(refused.reason().substring(1)).doesNotContain("cluster " + SICK);
+        assertThat(refused.reason()).startsWith("cluster " + FAULTY + ": ").contains("401 Unauthorized");
+        assertThat(refused.reason().substring(1)).doesNotContain("cluster " + FAULTY);
     }
 
     @Test
-    void anExpiredCertificateIsNotWaitedForBeforeTheBeginning() {
-        port.begin(Fault.always(Fault.ANY, UNTRUSTED));
+    void expiredCertificateRejectsNewReleaseImmediately() {
+        port.start(Fault.always(Fault.ANY, UNTRUSTED));
         Duration began = rig.time.elapsed();
         ReleaseResult refused = rig.end(start());
         assertThat(refused.outcome()).isEqualTo(Outcome.REFUSED);
@@ -114,23 +114,23 @@ class ApiTroubleTest {
     }
 
     @Test
-    void aRollbackBeginsWithoutAClusterWhoseCertificateHasExpired() {
+    void rollbackSkipsClusterWithExpiredCertificate() {
         released(start());
-        port.begin(Fault.always(Fault.ANY, UNTRUSTED));
+        port.start(Fault.always(Fault.ANY, UNTRUSTED));
         ReleaseResult back =
                 rig.end(rig.start(rig.specs("cart", Rig.rest()).earlier().build()));
         assertThat(back.outcome()).as(rig::tail).isEqualTo(Outcome.RELEASED);
         rig.assertClean("gd9-a", "cart", "cart:v1", 4);
-        assertThat(rig.said("the rollback begins without " + SICK)).isTrue();
+        assertThat(rig.hasLogged("the rollback begins without " + FAULTY)).isTrue();
     }
 
     @Test
-    void anExpiredCertificateIsWaitedForInARelease() {
+    void startedReleaseWaitsOnExpiredCertificate() {
         Release release = start();
-        rig.untilSaid("BATCH_STARTED " + SICK + " batch 2");
-        port.begin(Fault.always(Fault.ANY, UNTRUSTED));
+        rig.untilLogged("BATCH_STARTED " + FAULTY + " batch 2");
+        port.start(Fault.always(Fault.ANY, UNTRUSTED));
         port.loseWatches();
-        standsStillUntilHealed(release, "our client certificate has expired");
+        assertBlockedUntilHealed(release, "our client certificate has expired");
     }
 
     @Test
@@ -138,7 +138,7 @@ class ApiTroubleTest {
     void everySecondWriteMeetsAConflict() {
         int[] writes = {0};
         FaultyCluster.Active conflicts =
-                port.begin(Fault.always(call -> call.write() && writes[0]++ % 2 == 0, Fault.conflict()));
+                port.start(Fault.always(call -> call.write() && writes[0]++ % 2 == 0, Fault.conflict()));
         released(start());
         assertThat(conflicts.hits()).isGreaterThan(15);
     }
@@ -149,9 +149,9 @@ class ApiTroubleTest {
     void aServerThatAsksForPatienceGetsIt(int retryAfter) {
         Duration asked = retryAfter == 0 ? null : Duration.ofSeconds(retryAfter);
         Release release = start();
-        rig.untilSaid("STARTED");
+        rig.untilLogged("STARTED");
         FaultyCluster.Active busy =
-                port.begin(Fault.always(Fault.ANY, Fault.tooManyRequests(asked)).withProbability(0.2));
+                port.start(Fault.always(Fault.ANY, Fault.tooManyRequests(asked)).withProbability(0.2));
         released(release);
         assertThat(busy.hits()).isGreaterThan(10);
     }
@@ -172,7 +172,7 @@ class ApiTroubleTest {
     void aWriteWhoseAnswerIsLostIsNotDoneTwice() {
         int[] writes = {0};
         FaultyCluster.Active lost =
-                port.begin(Fault.always(call -> call.write() && writes[0]++ % 3 == 0, new FaultEffect.LoseAnswer()));
+                port.start(Fault.always(call -> call.write() && writes[0]++ % 3 == 0, new FaultEffect.LoseAnswer()));
         released(start());
         assertThat(lost.hits()).isGreaterThan(8);
     }
@@ -185,7 +185,7 @@ class ApiTroubleTest {
             rig.time.after(Duration.ofSeconds(second), expire ? port::expireWatches : port::loseWatches);
         }
         released(start());
-        assertThat(rig.said("UNREACHABLE")).isFalse();
+        assertThat(rig.hasLogged("UNREACHABLE")).isFalse();
     }
 
     @Test

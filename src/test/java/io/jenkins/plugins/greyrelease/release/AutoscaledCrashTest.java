@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * HPA.
  */
 class AutoscaledCrashTest {
-    private static final int LONGEST = 60;
+    private static final int MAX_WRITES = 60;
 
     /** Matches the relevant writes, starting with the first write to the HPA. */
     private static Predicate<PortCall> aroundTheFreeze() {
@@ -40,17 +40,17 @@ class AutoscaledCrashTest {
 
     @ParameterizedTest
     @CsvSource({"SURGE, BEFORE", "SURGE, AFTER", "REPLACE, BEFORE", "REPLACE, AFTER"})
-    void theNextProcessGoesOnAndLeavesTheAutoscalerAsItWas(Capacity capacity, Moment moment) {
+    void nextProcessResumesAndRestoresAutoscaler(Capacity capacity, Moment moment) {
         int died = 0;
-        for (int write = 1; write < LONGEST; write += capacity == Capacity.SURGE ? 1 : 4) {
+        for (int write = 1; write < MAX_WRITES; write += capacity == Capacity.SURGE ? 1 : 4) {
             AutoscaledRig app = AutoscaledRig.of(Scalers.hpaWithBehavior("cart", 3, 40));
-            ControllerProcess life = new ControllerProcess();
-            life.dieAt(aroundTheFreeze(), write, moment);
+            ControllerProcess process = new ControllerProcess();
+            process.dieAt(aroundTheFreeze(), write, moment);
             ReleaseSpec spec =
                     app.rig.specs("cart", Rig.rest()).capacity(capacity).build();
-            Release first = app.rig.rollouts(life).start(spec, app.rig, IfBusy.REFUSE);
-            app.rig.until(() -> !life.alive() || first.result().isDone());
-            if (life.alive()) {
+            Release first = app.rig.rollouts(process).start(spec, app.rig, IfBusy.REFUSE);
+            app.rig.until(() -> !process.alive() || first.result().isDone());
+            if (process.alive()) {
                 break;
             }
             died++;
@@ -58,7 +58,7 @@ class AutoscaledCrashTest {
             app.wait(Duration.ofSeconds(write * 5L));
             ReleaseResult result = app.rig.end(app.rig.start(spec));
             assertThat(result.outcome())
-                    .as(() -> "write " + died(life) + app.rig.tail())
+                    .as(() -> "write " + died(process) + app.rig.tail())
                     .isEqualTo(Outcome.RELEASED);
             app.assertScalerAsBefore();
             if (!ended) {
@@ -71,18 +71,18 @@ class AutoscaledCrashTest {
 
     @ParameterizedTest
     @EnumSource(Moment.class)
-    void aRollbackThatDiesLeavesTheAutoscalerAsItWas(Moment moment) {
+    void autoscalerIsRestoredAfterCrashDuringRollback(Moment moment) {
         int died = 0;
-        for (int write = 1; write < LONGEST; write++) {
+        for (int write = 1; write < MAX_WRITES; write++) {
             AutoscaledRig app = AutoscaledRig.of(Scalers.hpa("cart", 3, 40));
-            ControllerProcess life = new ControllerProcess();
-            life.dieAt(aroundTheFreeze(), write, moment);
+            ControllerProcess process = new ControllerProcess();
+            process.dieAt(aroundTheFreeze(), write, moment);
             ReleaseSpec spec = app.rig.specs("cart", Rig.rest()).build();
-            Release first = app.rig.rollouts(life).start(spec, app.rig, IfBusy.REFUSE);
-            app.rig.until(() -> !life.alive() || app.rig.said("scale stable cart from"));
+            Release first = app.rig.rollouts(process).start(spec, app.rig, IfBusy.REFUSE);
+            app.rig.until(() -> !process.alive() || app.rig.hasLogged("scale stable cart from"));
             first.command(Command.ROLL_BACK_NOW, "ops");
-            app.rig.until(() -> !life.alive() || first.result().isDone());
-            if (life.alive()) {
+            app.rig.until(() -> !process.alive() || first.result().isDone());
+            if (process.alive()) {
                 break;
             }
             died++;
@@ -96,7 +96,7 @@ class AutoscaledCrashTest {
         assertThat(died).isGreaterThan(3);
     }
 
-    private static String died(ControllerProcess life) {
-        return life.calls().get(life.calls().size() - 1).doing() + "\n";
+    private static String died(ControllerProcess process) {
+        return process.calls().get(process.calls().size() - 1).describe() + "\n";
     }
 }

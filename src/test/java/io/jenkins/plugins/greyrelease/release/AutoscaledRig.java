@@ -61,18 +61,18 @@ final class AutoscaledRig {
         return server.get(Kind.DEPLOYMENT, Rig.NS, "cart");
     }
 
-    int wanted() {
+    int stableReplicas() {
         return Workloads.replicas(stable());
     }
 
     /** Returns the total replicas of stable and canary. */
-    int asked() {
+    int totalReplicas() {
         return server.list(Kind.DEPLOYMENT, Rig.NS, null).stream()
                 .mapToInt(Workloads::replicas)
                 .sum();
     }
 
-    long ready() {
+    long readyPods() {
         return server.list(Kind.POD, Rig.NS, null).stream()
                 .filter(PodState::active)
                 .filter(PodState::ready)
@@ -107,7 +107,7 @@ final class AutoscaledRig {
     /** Asserts that the release has ended on this image and the autoscaler is restored. */
     void assertEnded(String image) {
         assertScalerAsBefore();
-        int pods = wanted();
+        int pods = stableReplicas();
         wait(Duration.ofMinutes(1));
         rig.assertClean(CLUSTER, "cart", image, pods);
     }

@@ -45,7 +45,7 @@ class AutoscaledRolloutTest {
             }
             CompletableFuture<Verdict> verdict = new CompletableFuture<>();
             app.rig.time.after(Duration.ofMinutes(10), () -> {
-                sizes.put(batch.batch(), new Size(app.wanted(), app.ready()));
+                sizes.put(batch.batch(), new Size(app.stableReplicas(), app.readyPods()));
                 verdict.complete(batch.batch() == 3 ? last : new Verdict.Passed());
             });
             return verdict;
@@ -84,7 +84,7 @@ class AutoscaledRolloutTest {
         AutoscaledRig app = AutoscaledRig.of(Scalers.hpa("cart", 3, 40));
         Release release = app.rig.start(
                 spec().capacity(capacity).soak(Duration.ofMinutes(30)).build());
-        app.rig.untilSaid("SOAKING");
+        app.rig.untilLogged("SOAKING");
         assertThat(AutoscalerFreeze.frozenBy(app.hpa()).isPresent()).isEqualTo(capacity == Capacity.REPLACE);
         release.command(Command.ROLL_BACK_NOW, "ops");
         assertThat(app.rig.end(release).outcome()).isEqualTo(Outcome.ROLLED_BACK);
@@ -95,7 +95,7 @@ class AutoscaledRolloutTest {
     void aRollbackWhileStableIsDrainedLeavesTheAutoscalerAsItWas() {
         AutoscaledRig app = AutoscaledRig.of(Scalers.hpaWithBehavior("cart", 3, 40));
         Release release = app.rig.start(spec().build());
-        app.rig.untilSaid("scale stable cart from");
+        app.rig.untilLogged("scale stable cart from");
         assertThat(AutoscalerFreeze.frozenBy(app.hpa())).isPresent();
         release.command(Command.ROLL_BACK_NOW, "ops");
         assertThat(app.rig.end(release).outcome()).isEqualTo(Outcome.ROLLED_BACK);
@@ -111,7 +111,7 @@ class AutoscaledRolloutTest {
             CompletableFuture<Verdict> verdict = new CompletableFuture<>();
             app.rig.time.after(Duration.ofMinutes(10), () -> {
                 assertThat(AutoscalerFreeze.frozenBy(app.hpa())).isPresent();
-                assertThat(app.asked()).isEqualTo(6);
+                assertThat(app.totalReplicas()).isEqualTo(6);
                 verdict.complete(new Verdict.Passed());
             });
             return verdict;
@@ -135,21 +135,21 @@ class AutoscaledRolloutTest {
     }
 
     @Test
-    void atItsMaximumInTheReleaseItStandsStillAndGoesOnWhenThereIsRoom() {
+    void releasePausesAtAutoscalerMaximumUntilItIsRaised() {
         AutoscaledRig app = AutoscaledRig.of(Scalers.hpa("cart", 3, 9));
         Release release = app.rig.start(spec().build());
-        app.rig.untilSaid(
+        app.rig.untilLogged(
                 "the autoscaler allows 9 pods, and the last batch needs 12, 6 old and 6 new ones: after 3 new");
-        assertThat(app.rig.said(" WROTE ")).as("before anything changes").isFalse();
-        app.rig.untilSaid("PAUSED gd9-a the autoscaler of cart allows 9 pods");
+        assertThat(app.rig.hasLogged(" WROTE ")).as("before anything changes").isFalse();
+        app.rig.untilLogged("PAUSED gd9-a the autoscaler of cart allows 9 pods");
         app.wait(Duration.ofMinutes(30));
-        assertThat(app.asked()).isEqualTo(9);
+        assertThat(app.totalReplicas()).isEqualTo(9);
         app.edit(hpa -> hpa.edit().editSpec().withMaxReplicas(15).endSpec().build());
         assertThat(app.rig.end(release).outcome()).as(app.rig::tail).isEqualTo(Outcome.RELEASED);
         assertThat(app.hpa().getSpec().getMaxReplicas()).isEqualTo(15);
         assertThat(app.hpa().getSpec().getMinReplicas()).isEqualTo(3);
         app.wait(Duration.ofMinutes(1));
-        app.rig.assertClean(AutoscaledRig.CLUSTER, "cart", "cart:v2", app.wanted());
+        app.rig.assertClean(AutoscaledRig.CLUSTER, "cart", "cart:v2", app.stableReplicas());
     }
 
     @Test
@@ -160,10 +160,10 @@ class AutoscaledRolloutTest {
         Release release = app.rig.start(spec().build());
         app.rig.until(() -> !app.rig.checks.isEmpty());
         app.wait(Duration.ofMinutes(20));
-        int asked = app.asked();
+        int asked = app.totalReplicas();
         int lines = app.rig.log.size();
         app.wait(Duration.ofHours(2));
-        assertThat(app.asked()).isEqualTo(asked).isBetween(6, 8);
+        assertThat(app.totalReplicas()).isEqualTo(asked).isBetween(6, 8);
         assertThat(app.rig.log).as(app.rig::tail).hasSize(lines);
         app.rig.invariants.permit(AutoscaledRig.CLUSTER, "cart", 4);
         release.command(Command.PROMOTE_NOW, "ops");
@@ -180,7 +180,7 @@ class AutoscaledRolloutTest {
                 new LoadModel.Load("s0-prometheus", LoadTrace.constant(540), LoadModel.Sharing.SHARED));
         Map<Integer, Size> sizes = spikeInBatchTwo(app, new Verdict.Passed());
         Release release = app.rig.start(spec().build());
-        app.rig.untilSaid("scale stable cart from");
+        app.rig.untilLogged("scale stable cart from");
         assertThat(app.scaler().getMetadata().getAnnotations()).containsEntry("autoscaling.keda.sh/paused", "true");
         assertThat(app.rig.end(release).outcome()).as(app.rig::tail).isEqualTo(Outcome.RELEASED);
         assertThat(sizes.get(2).ready()).isBetween(15L, 21L);
@@ -189,7 +189,7 @@ class AutoscaledRolloutTest {
     }
 
     @Test
-    void twoAutoscalersAreRefused() {
+    void twoAutoscalersAreRejected() {
         AutoscaledRig app = AutoscaledRig.of(Scalers.hpa("cart", 3, 40));
         app.server.create(
                 Rig.OWNER,
@@ -204,16 +204,16 @@ class AutoscaledRolloutTest {
     }
 
     @Test
-    void aVerticalAutoscalerThatEvictsIsRefused() {
+    void evictingVerticalAutoscalerIsRejected() {
         AutoscaledRig app = AutoscaledRig.of(Scalers.hpa("cart", 3, 40));
         app.server.create(Rig.OWNER, Kind.VPA, Scalers.vpa("cart", "Auto"));
         assertRefused(app, "is in mode Auto and evicts pods");
     }
 
-    private static void assertRefused(AutoscaledRig app, String why) {
+    private static void assertRefused(AutoscaledRig app, String reason) {
         ReleaseResult result = app.rig.end(app.rig.start(spec().build()));
         assertThat(result.outcome()).isEqualTo(Outcome.REFUSED);
-        assertThat(result.reason()).contains(why);
+        assertThat(result.reason()).contains(reason);
         app.assertScalerAsBefore();
         assertThat(app.stable().getMetadata().getLabels()).containsOnlyKeys("app");
     }

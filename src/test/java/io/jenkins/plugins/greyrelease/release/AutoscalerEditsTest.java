@@ -35,14 +35,14 @@ class AutoscalerEditsTest {
     private void ended(Release release, Outcome outcome, String image) {
         assertThat(app.rig.end(release).outcome()).as(app.rig::tail).isEqualTo(outcome);
         app.wait(Duration.ofMinutes(1));
-        app.rig.assertClean(AutoscaledRig.CLUSTER, "cart", image, app.wanted());
+        app.rig.assertClean(AutoscaledRig.CLUSTER, "cart", image, app.stableReplicas());
     }
 
     @Test
     @Scenario("min/max edited in the release")
     void newBoundsOfAWorkingAutoscalerAreObeyedAndStay() {
         Release release = start(Capacity.SURGE);
-        app.rig.untilSaid("BATCH_REACHED");
+        app.rig.untilLogged("BATCH_REACHED");
         app.edit(hpa -> hpa.edit()
                 .editSpec()
                 .withMinReplicas(8)
@@ -50,7 +50,7 @@ class AutoscalerEditsTest {
                 .endSpec()
                 .build());
         ended(release, Outcome.RELEASED, "cart:v2");
-        assertThat(app.wanted()).isGreaterThanOrEqualTo(8);
+        assertThat(app.stableReplicas()).isGreaterThanOrEqualTo(8);
         assertThat(app.hpa().getSpec().getMinReplicas()).isEqualTo(8);
         assertThat(app.hpa().getSpec().getMaxReplicas()).isEqualTo(30);
         assertThat(app.hpa().getSpec().getBehavior()).isNull();
@@ -60,12 +60,12 @@ class AutoscalerEditsTest {
     @Scenario("min/max edited in the release")
     void newBoundsOfAFrozenAutoscalerHoldTheReleaseAndAreKept() {
         Release release = start(Capacity.REPLACE);
-        app.rig.untilSaid("BATCH_REACHED");
+        app.rig.untilLogged("BATCH_REACHED");
         app.edit(hpa -> hpa.edit().editSpec().withMaxReplicas(30).endSpec().build());
         app.wait(Duration.ofMinutes(30));
         assertThat(release.result()).isNotDone();
         assertThat(release.status()).contains("somebody changed", "while it was frozen", "roll back");
-        assertThat(app.ready()).isGreaterThanOrEqualTo(6);
+        assertThat(app.readyPods()).isGreaterThanOrEqualTo(6);
         release.command(Command.ROLL_BACK_NOW, "ops");
         ended(release, Outcome.ROLLED_BACK, "cart:v1");
         assertThat(app.hpa().getSpec().getMaxReplicas()).isEqualTo(30);
@@ -78,23 +78,23 @@ class AutoscalerEditsTest {
     @Scenario("HPA deleted")
     void withoutTheAutoscalerTheReleaseGoesOnByTheNumberThatIsThere(Capacity capacity) {
         Release release = start(capacity);
-        app.rig.untilSaid("BATCH_REACHED");
+        app.rig.untilLogged("BATCH_REACHED");
         app.server.delete(Rig.OWNER, Kind.HPA, Rig.NS, "cart", DeleteOptions.BACKGROUND);
         ended(release, Outcome.RELEASED, "cart:v2");
-        assertThat(app.wanted()).isEqualTo(6);
+        assertThat(app.stableReplicas()).isEqualTo(6);
     }
 
     /** The meaning of stable's replica count is fixed when the release starts. */
     @Test
-    void anotherProcessGoesOnAsAgreedThoughTheAutoscalerIsGone() {
+    void nextProcessKeepsCapacityModeAfterAutoscalerIsDeleted() {
         Release first = start(Capacity.AUTO);
-        app.rig.untilSaid("BATCH_REACHED");
+        app.rig.untilLogged("BATCH_REACHED");
         app.server.delete(Rig.OWNER, Kind.HPA, Rig.NS, "cart", DeleteOptions.BACKGROUND);
         first.detach();
         Release next =
-                app.rig.again(app.rig.specs("cart", Rig.pods(2), Rig.rest()).build());
-        app.rig.untilSaid("BATCH_REACHED gd9-a batch 2");
-        assertThat(app.wanted()).isEqualTo(6);
+                app.rig.rerun(app.rig.specs("cart", Rig.pods(2), Rig.rest()).build());
+        app.rig.untilLogged("BATCH_REACHED gd9-a batch 2");
+        assertThat(app.stableReplicas()).isEqualTo(6);
         ended(next, Outcome.RELEASED, "cart:v2");
     }
 }

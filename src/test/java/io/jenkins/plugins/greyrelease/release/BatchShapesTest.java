@@ -46,7 +46,7 @@ class BatchShapesTest {
     }
 
     @Test
-    void whatStrictRefusesChangesNothing() {
+    void strictRejectsExcessBatchesWithoutChanges() {
         Rig rig = new Rig(7, "gd9-a").app("cart", 3).settled();
         long before =
                 rig.servers.get("gd9-a").list(Kind.REPLICA_SET, Rig.NS, null).size();

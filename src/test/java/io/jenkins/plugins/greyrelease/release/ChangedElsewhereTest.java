@@ -47,15 +47,15 @@ class ChangedElsewhereTest {
                 .getEnv();
     }
 
-    private void stands(Release release, String cluster, String why) {
-        rig.untilSaid("PAUSED " + cluster);
+    private void assertPaused(Release release, String cluster, String reason) {
+        rig.untilLogged("PAUSED " + cluster);
         rig.time.advance(Duration.ofMinutes(30));
         assertThat(release.result()).isNotDone();
-        assertThat(release.status()).contains(cluster + ": somebody changed").contains(why);
+        assertThat(release.status()).contains(cluster + ": somebody changed").contains(reason);
         assertThat(env(cluster)).containsExactly(THEIRS);
     }
 
-    private void ends(Release release, Outcome outcome, String imageOfA, String imageOfB) {
+    private void assertEnds(Release release, Outcome outcome, String imageOfA, String imageOfB) {
         ReleaseResult result = rig.end(release);
         assertThat(result.outcome()).as(rig::tail).isEqualTo(outcome);
         rig.settled();
@@ -65,9 +65,9 @@ class ChangedElsewhereTest {
 
     private Release changedBeforeItsTurn() {
         Release release = start();
-        rig.untilSaid("CLUSTER_STARTED " + A);
+        rig.untilLogged("CLUSTER_STARTED " + A);
         setEnv(B, THEIRS);
-        stands(release, B, "before its turn");
+        assertPaused(release, B, "before its turn");
         return release;
     }
 
@@ -75,30 +75,30 @@ class ChangedElsewhereTest {
     void aTemplateThatWasChangedBeforeItsTurnIsNotOverwritten() {
         Release release = changedBeforeItsTurn();
         setEnv(B);
-        ends(release, Outcome.RELEASED, "cart:v2", "cart:v2");
+        assertEnds(release, Outcome.RELEASED, "cart:v2", "cart:v2");
     }
 
     @Test
-    void goingBackFromThereKeepsTheChange() {
+    void rollbackKeepsTemplateChangedBeforeItsTurn() {
         Release release = changedBeforeItsTurn();
         release.command(Command.ROLL_BACK_NOW, "anna");
-        ends(release, Outcome.ROLLED_BACK, "cart:v1", "cart:v1");
+        assertEnds(release, Outcome.ROLLED_BACK, "cart:v1", "cart:v1");
         assertThat(env(B)).containsExactly(THEIRS);
     }
 
     @Test
-    void aClusterThatWasChangedAfterItsReleaseIsLeftToAPersonWhenTheOthersGoBack() {
+    void rollbackPausesInClusterChangedAfterItsRelease() {
         CompletableFuture<Verdict> verdict = new CompletableFuture<>();
         rig.judge = batch -> batch.places().get(0).cluster().equals(B)
                 ? verdict
                 : CompletableFuture.completedFuture(new Verdict.Passed());
         Release release = start();
-        rig.untilSaid("BATCH_REACHED " + B);
+        rig.untilLogged("BATCH_REACHED " + B);
         setEnv(A, THEIRS);
         rig.settled();
         verdict.complete(new Verdict.Rejected("errors"));
-        stands(release, A, "after it was released here");
+        assertPaused(release, A, "after it was released here");
         setEnv(A);
-        ends(release, Outcome.ROLLED_BACK, "cart:v1", "cart:v1");
+        assertEnds(release, Outcome.ROLLED_BACK, "cart:v1", "cart:v1");
     }
 }

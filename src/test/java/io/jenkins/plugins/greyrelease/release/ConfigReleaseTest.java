@@ -86,7 +86,7 @@ class ConfigReleaseTest {
         return rig.app(cluster, reads);
     }
 
-    private static Rig two() {
+    private static Rig twoClusters() {
         Rig rig = new Rig(91, A, B);
         return reading(reading(rig, A, "cart"), B, "cart").settled();
     }
@@ -123,7 +123,7 @@ class ConfigReleaseTest {
 
     @Test
     void newConfigurationAloneGoesThroughTheBatchesOfEachCluster() {
-        Rig rig = two();
+        Rig rig = twoClusters();
         assertThat(release(rig, "cart", only("timeout=2")).outcome())
                 .as(rig::tail)
                 .isEqualTo(Outcome.RELEASED);
@@ -169,8 +169,8 @@ class ConfigReleaseTest {
     }
 
     @Test
-    void aMistakeIsFoundInTheFirstBatchAndTakenBack() {
-        Rig rig = two();
+    void badConfigIsRolledBackAfterFirstBatch() {
+        Rig rig = twoClusters();
         rig.judge = batch -> CompletableFuture.completedFuture(new Verdict.Rejected("timeout=abc is no number"));
         assertThat(release(rig, "cart", only("timeout=abc")).outcome()).isEqualTo(Outcome.ROLLED_BACK);
         assertThat(rig.checks).hasSize(1);
@@ -181,8 +181,8 @@ class ConfigReleaseTest {
     }
 
     @Test
-    void aRollbackBringsConfigurationBackAndAnotherOneForthAgain() {
-        Rig rig = two();
+    void rollbackRestoresConfigAlsoAfterItIsReleasedAgain() {
+        Rig rig = twoClusters();
         release(rig, "cart", only("timeout=2"));
         release(rig, "cart", only("timeout=3"));
         String two = config("timeout=2").name("cart");
@@ -224,7 +224,7 @@ class ConfigReleaseTest {
     }
 
     @Test
-    void whoVotesSeesTheLinesThatChange() {
+    void changedConfigLinesAreAvailableToApprovers() {
         Rig rig = reading(new Rig(95, A), A, "cart").settled();
         rig.judge = batch -> new CompletableFuture<>();
         Release release = rig.start(rig.specs("cart", Rig.pods(1), Rig.rest())
@@ -235,7 +235,7 @@ class ConfigReleaseTest {
     }
 
     @Test
-    void whatNoVersionReadsIsSweptAndNothingElse() {
+    void onlyUnreferencedConfigMapsAreDeleted() {
         Rig rig = reading(reading(new Rig(92, A), A, "cart"), A, "shop").settled();
         release(rig, "shop", only("timeout=2"));
         for (int timeout = 2; timeout < 6; timeout++) {
@@ -271,8 +271,8 @@ class ConfigReleaseTest {
     }
 
     @Test
-    void anImageAndConfigurationComeTogether() {
-        Rig rig = two();
+    void imageAndConfigAreReleasedTogether() {
+        Rig rig = twoClusters();
         Change image = new Change.Image(Optional.empty(), "cart:v2");
         release(rig, "cart", new Change.Configured(Optional.of(image), config("timeout=2")));
         rig.assertClean(A, "cart", "cart:v2", PODS);
@@ -286,8 +286,8 @@ class ConfigReleaseTest {
     }
 
     @Test
-    void aVersionWhoseConfigurationIsGoneIsRefused() {
-        Rig rig = two();
+    void rollbackIsRejectedIfItsConfigMapIsMissing() {
+        Rig rig = twoClusters();
         release(rig, "cart", only("timeout=2"));
         release(rig, "cart", only("timeout=3"));
         String gone = config("timeout=2").name("cart");
@@ -299,7 +299,7 @@ class ConfigReleaseTest {
     }
 
     @Test
-    void theProcessMayDieAtAnyWriteThatHasToDoWithIt() {
+    void releaseSurvivesCrashAtEachConfigWrite() {
         ControllerProcess whole = new ControllerProcess();
         killed(whole);
         int writes = 0;
@@ -311,10 +311,10 @@ class ConfigReleaseTest {
             if (asked.write() && (makesPodsRead || isAboutIt)) {
                 writes++;
                 for (Moment moment : Moment.values()) {
-                    ControllerProcess life = new ControllerProcess();
-                    life.dieAt(each -> true, call, moment);
-                    killed(life);
-                    assertThat(life.alive()).as("alive after call " + call).isFalse();
+                    ControllerProcess process = new ControllerProcess();
+                    process.dieAt(each -> true, call, moment);
+                    killed(process);
+                    assertThat(process.alive()).as("alive after call " + call).isFalse();
                 }
             }
         }
@@ -322,16 +322,16 @@ class ConfigReleaseTest {
         assertThat(writes).as(() -> whole.calls().toString()).isEqualTo(3);
     }
 
-    private static void killed(ControllerProcess life) {
+    private static void killed(ControllerProcess process) {
         Rig rig = reading(new Rig(93, A), A, "cart").settled();
-        ConfigMap left = config("timeout=0").object(Rig.NS, "cart", ReleaseLabels.ofConfig("cart", "x0000"));
+        ConfigMap left = config("timeout=0").toConfigMap(Rig.NS, "cart", ReleaseLabels.ofConfig("cart", "x0000"));
         rig.servers.get(A).create(Rig.OWNER, Kind.CONFIG_MAP, left);
         ReleaseSpec spec = rig.specs("cart", Rig.pods(1), Rig.rest())
                 .change(only("timeout=2"))
                 .build();
-        ReleaseResult result = rig.survived(life, spec);
+        ReleaseResult result = rig.runWithRecovery(process, spec);
         assertThat(result.outcome())
-                .as(() -> "killed at call " + life.calls().size() + " " + life.calls() + "\n" + rig.tail())
+                .as(() -> "killed at call " + process.calls().size() + " " + process.calls() + "\n" + rig.tail())
                 .isEqualTo(Outcome.RELEASED);
         rig.settled();
         rig.assertClean(A, "cart", "cart:v1", PODS);

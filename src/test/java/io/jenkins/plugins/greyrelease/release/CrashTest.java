@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class CrashTest {
 
     @Test
-    void aReleaseGoesOnAfterACrashAtAnyMoment() {
+    void releaseResumesAfterCrash() {
         int lastMoment = 0;
         for (int moment = 0; moment < 4; moment++) {
             Rig rig = new Rig(20 + moment, "gd9-a", "gd9-b").app("cart", 3).settled();
@@ -29,7 +29,7 @@ class CrashTest {
             }
             lastMoment = moment;
             first.detach();
-            ReleaseResult result = rig.end(rig.again(spec));
+            ReleaseResult result = rig.end(rig.rerun(spec));
             assertThat(result.outcome()).as(rig::tail).isEqualTo(Outcome.RELEASED);
             rig.settled();
             rig.assertClean("gd9-a", "cart", "cart:v2", 3);
@@ -39,7 +39,7 @@ class CrashTest {
     }
 
     @Test
-    void aRollbackGoesOnAfterACrashAtAnyMoment() {
+    void rollbackResumesAfterCrash() {
         for (int moment = 0; moment < 3; moment++) {
             Rig rig = new Rig(50 + moment, "gd9-a", "gd9-b").app("cart", 3).settled();
             rig.judge = batch -> CompletableFuture.completedFuture(
@@ -57,7 +57,7 @@ class CrashTest {
                 break;
             }
             first.detach();
-            ReleaseResult result = rig.end(rig.again(spec));
+            ReleaseResult result = rig.end(rig.rerun(spec));
             assertThat(result.outcome()).as(moment + "\n" + rig.tail()).isEqualTo(Outcome.ROLLED_BACK);
             rig.settled();
             rig.assertClean("gd9-a", "cart", "cart:v1", 3);
@@ -66,20 +66,20 @@ class CrashTest {
     }
 
     @Test
-    void aClusterThatWasScaledToZeroAfterItsEndDoesNotPassTheChecksOfOthers() {
+    void finishedClusterScaledToZeroDoesNotSkipOtherChecks() {
         Rig rig = new Rig(54, "gd9-a", "gd9-b").app("cart", 2).settled();
         rig.judge = batch -> batch.batch() == 1
                 ? CompletableFuture.completedFuture(new Verdict.Passed())
                 : new CompletableFuture<>();
         ReleaseSpec spec = rig.spec("cart", Spread.FILL, OnFailure.ROLLBACK, Rig.pods(2), Rig.pods(1), Rig.rest());
         Release first = rig.start(spec);
-        rig.untilSaid("CLUSTER_DONE gd9-a");
+        rig.untilLogged("CLUSTER_DONE gd9-a");
         rig.until(() -> rig.checks.size() == 2);
         first.detach();
         rig.edit("gd9-a", "cart", stable -> stable.editSpec().withReplicas(0).endSpec());
 
         rig.judge = batch -> CompletableFuture.completedFuture(new Verdict.Passed());
-        assertThat(rig.end(rig.again(spec)).outcome()).as(rig::tail).isEqualTo(Outcome.RELEASED);
+        assertThat(rig.end(rig.rerun(spec)).outcome()).as(rig::tail).isEqualTo(Outcome.RELEASED);
         assertThat(rig.checks).hasSize(3);
         assertThat(rig.checks.get(2).places())
                 .extracting(BatchReport.Place::cluster)

@@ -37,16 +37,16 @@ class EveryCallTest {
 
     private static void killedAtEveryCall(IntPredicate passes, Outcome outcome, String image) {
         ControllerProcess whole = new ControllerProcess();
-        ends(rig(passes), whole, outcome, image);
+        assertEnds(rig(passes), whole, outcome, image);
         // Guard against a vacuous test: without writes there would be no kill points.
         assertThat(whole.calls().stream().filter(PortCall::write).count()).isGreaterThan(10);
 
         for (int number = 1; number <= whole.calls().size(); number++) {
             for (Moment moment : moments(number, whole.calls().get(number - 1))) {
-                ControllerProcess life = new ControllerProcess();
-                life.dieAt(each -> true, number, moment);
-                ends(rig(passes), life, outcome, image);
-                assertThat(life.alive()).as("alive after call " + number).isFalse();
+                ControllerProcess process = new ControllerProcess();
+                process.dieAt(each -> true, number, moment);
+                assertEnds(rig(passes), process, outcome, image);
+                assertThat(process.alive()).as("alive after call " + number).isFalse();
             }
         }
     }
@@ -69,11 +69,11 @@ class EveryCallTest {
     }
 
     /** Runs the step in the given process, and again in a new one if it dies. */
-    private static void ends(Rig rig, ControllerProcess life, Outcome outcome, String image) {
+    private static void assertEnds(Rig rig, ControllerProcess process, Outcome outcome, String image) {
         ReleaseSpec spec = rig.specs("cart", Rig.pods(1), Rig.rest()).build();
-        ReleaseResult result = rig.survived(life, spec);
+        ReleaseResult result = rig.runWithRecovery(process, spec);
         assertThat(result.outcome())
-                .as(() -> "killed at call " + life.calls().size() + " " + life.calls() + "\n" + rig.tail())
+                .as(() -> "killed at call " + process.calls().size() + " " + process.calls() + "\n" + rig.tail())
                 .isEqualTo(outcome);
         rig.settled();
         rig.assertClean(A, "cart", image, PODS);

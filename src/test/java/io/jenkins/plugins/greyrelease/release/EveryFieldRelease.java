@@ -56,8 +56,8 @@ final class EveryFieldRelease {
     }
 
     private void release(Specs spec) {
-        ReleaseEngine rollouts = new ReleaseEngine(() -> fleet, scheduler, new RandomIds(), "every-field");
-        Release release = rollouts.start(
+        ReleaseEngine engine = new ReleaseEngine(() -> fleet, scheduler, new RandomIds(), "every-field");
+        Release release = engine.start(
                 spec.namespace(namespace)
                         .clusters(fleet.members().get(0).name())
                         .build(),

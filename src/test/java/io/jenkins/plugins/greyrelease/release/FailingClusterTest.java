@@ -32,7 +32,7 @@ class FailingClusterTest {
                 .build());
     }
 
-    private void ends(ReleaseResult result, Outcome outcome, Ended... each) {
+    private void assertEnds(ReleaseResult result, Outcome outcome, Ended... each) {
         assertThat(result.outcome()).as(rig::tail).isEqualTo(outcome);
         assertThat(result.clusters()).extracting(ClusterResult::ended).containsExactly(each);
         rig.settled();
@@ -45,7 +45,7 @@ class FailingClusterTest {
     @Scenario("failure in cluster 3 of 5 with `rollback`")
     void rollbackTakesEverythingBackThatWasTouched() {
         ReleaseResult result = rig.end(start(OnFailure.ROLLBACK, 0));
-        ends(result, Outcome.ROLLED_BACK, Ended.OLD, Ended.OLD, Ended.OLD, Ended.UNTOUCHED, Ended.UNTOUCHED);
+        assertEnds(result, Outcome.ROLLED_BACK, Ended.OLD, Ended.OLD, Ended.OLD, Ended.UNTOUCHED, Ended.UNTOUCHED);
         assertThat(result.reason()).contains("batch 2 in c3").contains("5 % of the requests fail");
     }
 
@@ -53,33 +53,40 @@ class FailingClusterTest {
     @Scenario("failure in cluster 3 of 5 with `pause`")
     void pauseStandsStillUntilAPersonDecides() {
         Release release = start(OnFailure.PAUSE, 0);
-        rig.untilSaid("is paused because of a failure in c3, batch 2");
-        int said = rig.log.size();
+        rig.untilLogged("is paused because of a failure in c3, batch 2");
+        int logSize = rig.log.size();
         rig.time.advance(Duration.ofHours(3));
-        assertThat(rig.log).as(rig::tail).hasSize(said);
+        assertThat(rig.log).as(rig::tail).hasSize(logSize);
         assertThat(release.result()).isNotDone();
         assertThat(release.status()).contains("check of batch 2 in c3 failed");
         assertThat(rig.pods("c3", "cart:v2")).isEqualTo(2);
         assertThat(rig.pods("c4", "cart:v1")).isEqualTo(2);
         failing = Set.of();
         release.command(Command.RESUME, "anna");
-        ends(rig.end(release), Outcome.RELEASED, Ended.NEW, Ended.NEW, Ended.NEW, Ended.NEW, Ended.NEW);
+        assertEnds(rig.end(release), Outcome.RELEASED, Ended.NEW, Ended.NEW, Ended.NEW, Ended.NEW, Ended.NEW);
     }
 
     @Test
     @Scenario("failure in cluster 3 of 5 with `pause`")
     void aPausedReleaseCanBeTakenBack() {
         Release release = start(OnFailure.PAUSE, 0);
-        rig.untilSaid("PAUSED");
+        rig.untilLogged("PAUSED");
         rig.time.advance(Duration.ofMinutes(10));
         release.command(Command.ROLL_BACK_NOW, "anna");
-        ends(rig.end(release), Outcome.ROLLED_BACK, Ended.OLD, Ended.OLD, Ended.OLD, Ended.UNTOUCHED, Ended.UNTOUCHED);
+        assertEnds(
+                rig.end(release),
+                Outcome.ROLLED_BACK,
+                Ended.OLD,
+                Ended.OLD,
+                Ended.OLD,
+                Ended.UNTOUCHED,
+                Ended.UNTOUCHED);
     }
 
     @Test
     @Scenario("failure in cluster 3 of 5 with `continue`")
     void continueLeavesThatClusterOnTheOldVersion() {
-        ends(
+        assertEnds(
                 rig.end(start(OnFailure.CONTINUE, 1)),
                 Outcome.PARTLY,
                 Ended.NEW,
@@ -91,16 +98,16 @@ class FailingClusterTest {
     }
 
     @Test
-    void oneMoreFailureThanAllowedTakesEverythingBack() {
+    void exceedingMaxFailedClustersRollsBackAll() {
         failing = Set.of("c2", "c4");
         ReleaseResult result = rig.end(start(OnFailure.CONTINUE, 1));
-        ends(result, Outcome.ROLLED_BACK, Ended.OLD, Ended.OLD, Ended.OLD, Ended.OLD, Ended.UNTOUCHED);
+        assertEnds(result, Outcome.ROLLED_BACK, Ended.OLD, Ended.OLD, Ended.OLD, Ended.OLD, Ended.UNTOUCHED);
     }
 
     @Test
-    void asManyFailuresAsAllowedAreLeftBehind() {
+    void failuresWithinMaxFailedClustersStayOnOldVersion() {
         failing = Set.of("c2", "c4");
-        ends(
+        assertEnds(
                 rig.end(start(OnFailure.CONTINUE, 2)),
                 Outcome.PARTLY,
                 Ended.NEW,

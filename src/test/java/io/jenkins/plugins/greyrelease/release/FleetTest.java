@@ -72,7 +72,7 @@ class FleetTest {
     }
 
     @Test
-    void asManyClustersAsAllowedGoAtTheSameTime() {
+    void maxParallelLimitsConcurrentClusters() {
         Rig rig = new Rig(74, "c1", "c2", "c3", "c4", "c5")
                 .app("c1", "cart", 1)
                 .app("c2", "cart", 6)
@@ -83,7 +83,7 @@ class FleetTest {
         ReleaseResult result = rig.end(rig.start(
                 rig.specs("cart", Rig.pods(1), Rig.rest()).maxParallel(2).build()));
         assertThat(result.outcome()).as(rig::tail).isEqualTo(Outcome.RELEASED);
-        assertThat(mostAtOnce(rig)).isEqualTo(2);
+        assertThat(maxConcurrentClusters(rig)).isEqualTo(2);
         rig.settled();
         List<Integer> sizes = List.of(1, 6, 2, 0, 3);
         for (int i = 0; i < 5; i++) {
@@ -91,7 +91,7 @@ class FleetTest {
         }
     }
 
-    private static int mostAtOnce(Rig rig) {
+    private static int maxConcurrentClusters(Rig rig) {
         Set<String> open = new TreeSet<>();
         int most = 0;
         for (String line : rig.log) {
@@ -130,11 +130,11 @@ class FleetTest {
                 "cluster gd9-c is not in the fleet; it has gd9-a, gd9-b");
     }
 
-    private static void refused(Rig rig, Specs specs, String why) {
+    private static void refused(Rig rig, Specs specs, String reason) {
         List<String> before = everything(rig);
         ReleaseResult result = rig.end(rig.start(specs.build()));
         assertThat(result.outcome()).isEqualTo(Outcome.REFUSED);
-        assertThat(result.reason()).contains(why);
+        assertThat(result.reason()).contains(reason);
         rig.settled();
         assertThat(everything(rig)).isEqualTo(before);
     }

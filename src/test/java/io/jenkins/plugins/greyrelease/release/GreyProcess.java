@@ -10,24 +10,24 @@ import java.util.List;
 /** Runs the command {@code grey} in a separate process. */
 final class GreyProcess {
     private final Process process;
-    private final Path said;
-    private final List<String> words;
+    private final Path outputFile;
+    private final List<String> arguments;
 
     /** Starts the command in this directory. */
-    GreyProcess(Path folder, List<String> words) throws IOException {
-        this.words = words;
-        said = Files.createTempFile(folder, "grey", ".log");
-        process = new ProcessBuilder(OwnProcess.grey(words.toArray(String[]::new)))
-                .directory(folder.toFile())
+    GreyProcess(Path directory, List<String> arguments) throws IOException {
+        this.arguments = arguments;
+        outputFile = Files.createTempFile(directory, "grey", ".log");
+        process = new ProcessBuilder(OwnProcess.grey(arguments.toArray(String[]::new)))
+                .directory(directory.toFile())
                 .redirectErrorStream(true)
-                .redirectOutput(said.toFile())
+                .redirectOutput(outputFile.toFile())
                 .start();
     }
 
     /** Returns stdout and stderr so far. */
-    String said() {
+    String output() {
         try {
-            return Files.readString(said);
+            return Files.readString(outputFile);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -38,16 +38,16 @@ final class GreyProcess {
         process.destroyForcibly().onExit().join();
     }
 
-    boolean runs() {
+    boolean isAlive() {
         return process.isAlive();
     }
 
-    int code() {
+    int exitCode() {
         return process.exitValue();
     }
 
     @Override
     public String toString() {
-        return "grey " + String.join(" ", words) + "\n" + said();
+        return "grey " + String.join(" ", arguments) + "\n" + output();
     }
 }

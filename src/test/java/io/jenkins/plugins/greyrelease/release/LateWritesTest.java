@@ -35,31 +35,31 @@ class LateWritesTest {
     void noWriteThatArrivesAfterARollbackStartsOrEndsAPod() {
         ControllerProcess whole = new ControllerProcess();
         Rig undisturbed = rig();
-        undisturbed.survived(whole, spec(undisturbed));
+        undisturbed.runWithRecovery(whole, spec(undisturbed));
         long writes = whole.calls().stream().filter(PortCall::write).count();
         assertThat(writes).isGreaterThan(10);
 
         for (int number = 1; number <= writes; number++) {
             Rig rig = rig();
-            ControllerProcess life = rolledBackWithout(rig, PortCall::write, number);
+            ControllerProcess process = rolledBackWithout(rig, PortCall::write, number);
             List<String> before = pods(rig);
-            rig.until(life.deliverLate()::isDone);
+            rig.until(process.deliverLate()::isDone);
             rig.settled();
-            PortCall late = life.calls().get(life.calls().size() - 1);
+            PortCall late = process.calls().get(process.calls().size() - 1);
             assertThat(pods(rig))
-                    .as(() -> "after the late " + late.doing() + "\n" + rig.tail())
+                    .as(() -> "after the late " + late.describe() + "\n" + rig.tail())
                     .isEqualTo(before);
         }
     }
 
     @Test
-    void theNextReleaseSaysHowToGetRidOfACanaryThatWasCreatedLate() {
+    void nextReleaseExplainsHowToDeleteLateCanary() {
         Rig rig = rig();
-        ControllerProcess life = rolledBackWithout(
+        ControllerProcess process = rolledBackWithout(
                 rig, call -> call.write() && call.verb().equals("create") && call.kind() == Kind.DEPLOYMENT, 1);
-        rig.until(life.deliverLate()::isDone);
+        rig.until(process.deliverLate()::isDone);
         rig.settled();
-        String canary = life.calls().get(life.calls().size() - 1).name();
+        String canary = process.calls().get(process.calls().size() - 1).name();
 
         ReleaseResult refused = rig.end(rig.start(spec(rig)));
         assertThat(refused.outcome()).isEqualTo(Outcome.REFUSED);
@@ -76,16 +76,16 @@ class LateWritesTest {
      */
     @ParameterizedTest
     @CsvSource({"false, RELEASED, cart:v2", "true, ROLLED_BACK, cart:v1"})
-    void aLockThatArrivesInAClusterThatHasRefusedIsTakenOver(boolean back, Outcome outcome, String endsOn) {
+    void lateLockInRejectedClusterIsTakenOver(boolean back, Outcome outcome, String endsOn) {
         Rig rig = new Rig(71, A, B).app("cart", 2).settled();
         ReleaseSpec spec =
                 rig.specs("cart", Rig.pods(2), Rig.rest()).spread(Spread.EVEN).build();
-        ControllerProcess life = new ControllerProcess();
-        rig.ports.get(B).begin(Fault.always(Fault.WRITES, Fault.slow(Duration.ofSeconds(1))));
-        life.dieAt(
+        ControllerProcess process = new ControllerProcess();
+        rig.ports.get(B).start(Fault.always(Fault.WRITES, Fault.slow(Duration.ofSeconds(1))));
+        process.dieAt(
                 call -> call.write() && call.cluster().equals(B) && call.kind() == Kind.DEPLOYMENT, 1, Moment.BEFORE);
-        rig.rollouts(life).start(spec, rig, IfBusy.REFUSE);
-        rig.until(() -> !life.alive());
+        rig.rollouts(process).start(spec, rig, IfBusy.REFUSE);
+        rig.until(() -> !process.alive());
         ResourceQuota full = new ResourceQuotaBuilder()
                 .withNewMetadata()
                 .withName("full")
@@ -97,9 +97,9 @@ class LateWritesTest {
                 .build();
         rig.servers.get(B).create(Rig.OWNER, Kind.RESOURCE_QUOTA, full, WriteOptions.FOR_REAL);
         rig.settled();
-        Release next = rig.again(spec);
-        rig.untilSaid("the release cannot begin here");
-        rig.until(life.deliverLate()::isDone);
+        Release next = rig.rerun(spec);
+        rig.untilLogged("the release cannot begin here");
+        rig.until(process.deliverLate()::isDone);
         assertThat(rig.stable(B, "cart").getMetadata().getLabels()).containsEntry(ReleaseLabels.RELEASE, next.id());
         rig.servers.get(B).delete(Rig.OWNER, Kind.RESOURCE_QUOTA, Rig.NS, "full", DeleteOptions.BACKGROUND);
 
@@ -115,16 +115,16 @@ class LateWritesTest {
 
     /** Kills a process before the given write, lets another process roll back, and returns the dead process. */
     private static ControllerProcess rolledBackWithout(Rig rig, Predicate<PortCall> writes, int number) {
-        ControllerProcess life = new ControllerProcess();
-        life.dieAt(writes, number, Moment.BEFORE);
-        rig.rollouts(life).start(spec(rig), rig, IfBusy.REFUSE);
-        rig.until(() -> !life.alive());
+        ControllerProcess process = new ControllerProcess();
+        process.dieAt(writes, number, Moment.BEFORE);
+        rig.rollouts(process).start(spec(rig), rig, IfBusy.REFUSE);
+        rig.until(() -> !process.alive());
         rig.judge = batch -> CompletableFuture.completedFuture(new Verdict.Rejected("errors"));
-        Release next = rig.again(spec(rig));
+        Release next = rig.rerun(spec(rig));
         next.command(Release.Command.ROLL_BACK_NOW, "alice");
         assertThat(rig.end(next).outcome()).as(rig::tail).isNotEqualTo(Outcome.OPEN);
         rig.settled();
-        return life;
+        return process;
     }
 
     private static Rig rig() {

@@ -44,7 +44,7 @@ class LockoutTest {
     private Release startLoser(ReleaseSpec spec, String lateIn) {
         Release loser = rig.rollouts(rig.time, name -> name.equals(lateIn) ? late(rig.port(name)) : rig.port(name))
                 .start(spec, rig, IfBusy.REFUSE);
-        rig.untilSaid("STARTED - begins release");
+        rig.untilLogged("STARTED - begins release");
         return loser;
     }
 
@@ -86,13 +86,13 @@ class LockoutTest {
     private Map<String, String> record(String cluster) {
         return rig.servers
                 .get(cluster)
-                .get(Kind.CONFIG_MAP, Rig.NS, ReleaseLabels.own("cart"))
+                .get(Kind.CONFIG_MAP, Rig.NS, ReleaseLabels.objectName("cart"))
                 .getData();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"a", "b"})
-    void anIdenticalReleaseIsRefusedWhenTheWinnerIsKilledAndTheWinnerCanBeRerun(String killedIn) {
+    void identicalReleaseIsRejectedAndKilledWinnerCanBeRerun(String killedIn) {
         ReleaseSpec spec = spec("cart:v2", "a", "b");
         Release loser = startLoser(spec, "a");
         Release winner = startWinner(spec, killedIn);
@@ -105,21 +105,21 @@ class LockoutTest {
                 .startsWith("cluster " + killedIn + ": ")
                 .contains("release " + winner.id(), "grey rollback --app shop/cart");
         assertThat(rig.leases("a")).isEmpty();
-        Release rerun = rig.again(spec);
+        Release rerun = rig.rerun(spec);
         assertEnds(rerun, Outcome.RELEASED);
         assertThat(rerun.id()).isEqualTo(winner.id());
         assertClean("cart:v2", "cart:v2");
     }
 
     @Test
-    void anIdenticalReleaseDoesNotKeepTheLeaseOfAFinishedClusterFromTheWinnersRollback() {
+    void identicalReleaseDoesNotBlockWinnersRollback() {
         ReleaseSpec spec = spec("cart:v2", "a", "b");
         Release loser = startLoser(spec, "a");
         startWinner(spec, "b");
         winnerProcess.die();
         rig.judge = batch -> new CompletableFuture<>();
-        Release rerun = rig.again(spec);
-        rig.untilSaid("raise the epoch");
+        Release rerun = rig.rerun(spec);
+        rig.untilLogged("raise the epoch");
         loserArrives.complete(null);
         rig.until(() -> rig.leases("a").stream()
                 .anyMatch(lease -> lease.getSpec().getHolderIdentity().endsWith("/" + loser.id())));
@@ -137,7 +137,7 @@ class LockoutTest {
         winnerProcess.die();
         Map<String, String> record = record("b");
         loserArrives.complete(null);
-        rig.untilSaid("PAUSED b deployment/cart is in release " + winner.id() + ", which was interrupted. Run that");
+        rig.untilLogged("PAUSED b deployment/cart is in release " + winner.id() + ", which was interrupted. Run that");
         rig.time.advance(Duration.ofMinutes(5));
         assertThat(rig.leases("b")).isEmpty();
         assertThat(record("b")).as("the record resumes the winner").isEqualTo(record);
@@ -150,8 +150,8 @@ class LockoutTest {
     void aPausedLoserContinuesAfterTheWinnerIsRolledBack() {
         Release loser = pausedLoser();
         rig.judge = batch -> new CompletableFuture<>();
-        Release rerun = rig.again(spec("cart:v3", "b"));
-        rig.untilSaid("raise the epoch");
+        Release rerun = rig.rerun(spec("cart:v3", "b"));
+        rig.untilLogged("raise the epoch");
         rig.judge = batch -> passed();
         rerun.command(Command.ROLL_BACK_NOW, "alice");
         assertEnds(rerun, Outcome.ROLLED_BACK);
@@ -164,15 +164,15 @@ class LockoutTest {
         Release loser = pausedLoser();
         loser.command(Command.ROLL_BACK_NOW, "alice");
         assertEnds(loser, Outcome.ROLLED_BACK);
-        assertEnds(rig.again(spec("cart:v3", "b")), Outcome.RELEASED);
+        assertEnds(rig.rerun(spec("cart:v3", "b")), Outcome.RELEASED);
         assertClean("cart:v1", "cart:v3");
     }
 
     @Test
     void ofTwoReleasesThatWaitForEachOtherOneCanBeRolledBack() {
         Release first = rig.start(spec("cart:v2", "a", "b"));
-        Release second = rig.rollouts().start(spec("cart:v3", "b", "a"), rig, IfBusy.REFUSE);
-        rig.untilSaid("WARNING b still waiting for the Lease of cart");
+        Release second = rig.newEngine().start(spec("cart:v3", "b", "a"), rig, IfBusy.REFUSE);
+        rig.untilLogged("WARNING b still waiting for the Lease of cart");
         assertThat(rig.log).anyMatch(line -> line.endsWith("waiting for a cluster of this one, roll one of them back"));
         first.command(Command.ROLL_BACK_NOW, "alice");
         assertEnds(first, Outcome.ROLLED_BACK);
@@ -197,14 +197,14 @@ class LockoutTest {
         ControllerProcess process = new ControllerProcess();
         process.dieAt(PortCall::write, random.nextInt(1, 60), ControllerProcess.Moment.values()[random.nextInt(2)]);
         Release killed = race.rollouts(process).start(spec, race, IfBusy.REFUSE);
-        Release rival = race.rollouts().start(rivalSpec, race, IfBusy.REFUSE);
+        Release rival = race.newEngine().start(rivalSpec, race, IfBusy.REFUSE);
         race.time.advance(Duration.ofSeconds(random.nextInt(30, 200)));
         process.die();
-        Release rerun = killed.result().isDone() ? killed : race.again(spec);
+        Release rerun = killed.result().isDone() ? killed : race.rerun(spec);
         for (Release release : List.of(rival, rerun)) {
             race.time.advance(Duration.ofMinutes(15));
             if (!release.result().isDone()) {
-                assertThat(race.said("PAUSED")).as(race::tail).isTrue();
+                assertThat(race.hasLogged("PAUSED")).as(race::tail).isTrue();
                 assertThat(spec.batches().maxParallel())
                         .as(() -> "only releases that got one cluster each need a user\n" + race.tail())
                         .isEqualTo(2);
@@ -213,7 +213,7 @@ class LockoutTest {
             race.end(release);
         }
         // The rerun was rejected or rolled back if the rival had locked the other cluster.
-        assertThat(race.end(race.again(spec)).outcome()).as(race::tail).isEqualTo(Outcome.RELEASED);
+        assertThat(race.end(race.rerun(spec)).outcome()).as(race::tail).isEqualTo(Outcome.RELEASED);
         race.settled();
         race.servers.keySet().forEach(cluster -> race.assertClean(cluster, "cart", "cart:v2", 3));
     }

@@ -68,26 +68,26 @@ class LongHistoryTest {
     }
 
     @Test
-    void readsThemAllAtOnceAndWritesEachTwice() {
+    void oldReplicaSetsAreReadInBulkAndWrittenTwice() {
         assertThat(calls(OLD, PortCall::reads)).isLessThan(calls(0, PortCall::reads) + 2 * OLD);
         assertThat(calls(OLD, TO_SETS)).isEqualTo(calls(0, TO_SETS) + 2 * OLD);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {2, 5, 9, 11, 16})
-    void aProcessThatDiesBetweenThemLeavesTheRestToTheNext(int write) {
+    void releaseSurvivesCrashBetweenReplicaSetWrites(int write) {
         Rig rig = rig(OLD);
         life.dieAt(TO_SETS, write, write % 2 == 0 ? Moment.BEFORE : Moment.AFTER);
         rig.rollouts(life).start(spec(rig), rig, IfBusy.REFUSE);
         rig.until(() -> !life.alive());
-        assertReleased(rig, rig.again(spec(rig)));
+        assertReleased(rig, rig.rerun(spec(rig)));
     }
 
     @Test
-    void thoseThatFailAreWrittenAgain() {
+    void failedReplicaSetWritesAreRetried() {
         Rig rig = rig(OLD);
         int[] seen = {0};
-        rig.ports.get(A).begin(Fault.always(call -> TO_SETS.test(call) && seen[0]++ % 3 != 0, Fault.conflict()));
+        rig.ports.get(A).start(Fault.always(call -> TO_SETS.test(call) && seen[0]++ % 3 != 0, Fault.conflict()));
         assertReleased(rig, rig.start(spec(rig)));
         assertThat(seen[0]).isGreaterThan(2 * OLD + 3);
     }

@@ -10,16 +10,16 @@ enum Moment {
     AT_THE_PROMOTION("before the hand-over"),
     IN_THE_HAND_OVER("for the hand-over");
 
-    private final String words;
+    private final String logText;
 
-    Moment(String words) {
-        this.words = words;
+    Moment(String logText) {
+        this.logText = logText;
     }
 
     /** Runs the rig until this point is reached. */
     void await(Rig rig) {
-        rig.until(() -> words.isEmpty()
+        rig.until(() -> logText.isEmpty()
                 || rig.log.stream()
-                        .anyMatch(line -> line.replaceFirst("gd9-\\w", "-").contains(words)));
+                        .anyMatch(line -> line.replaceFirst("gd9-\\w", "-").contains(logText)));
     }
 }

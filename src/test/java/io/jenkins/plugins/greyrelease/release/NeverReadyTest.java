@@ -32,9 +32,9 @@ class NeverReadyTest {
 
     /** One cause of failure. */
     private record Cause(ClusterSpec.Simulate machines, Deployment app, Specs specs, Consumer<Rig> trouble) {
-        static Cause of(Consumer<Rig> trouble) {
+        static Cause of(Consumer<Rig> fault) {
             return new Cause(
-                    ClusterSpec.Simulate.DEFAULT, Rig.deployment("cart", 4, "cart:v1"), Specs.of("cart"), trouble);
+                    ClusterSpec.Simulate.DEFAULT, Rig.deployment("cart", 4, "cart:v1"), Specs.of("cart"), fault);
         }
     }
 
@@ -46,7 +46,7 @@ class NeverReadyTest {
     @Scenario({"pods never ready: wrong image", "pods never ready: the deadline fires, abort works, stable is untouched"
     })
     void anImageThatIsNotThere() {
-        fails(image(ImageBehaviour.NORMAL.pullsNever()), "ImagePullBackOff", "cart:v2");
+        assertFails(image(ImageBehaviour.NORMAL.pullsNever()), "ImagePullBackOff", "cart:v2");
     }
 
     @Test
@@ -55,13 +55,13 @@ class NeverReadyTest {
         "pods never ready: the deadline fires, abort works, stable is untouched"
     })
     void aProbeThatNeverSucceeds() {
-        fails(image(ImageBehaviour.NORMAL.neverReady()), "readiness probe fails");
+        assertFails(image(ImageBehaviour.NORMAL.neverReady()), "readiness probe fails");
     }
 
     @Test
     @Scenario({"pods never ready: no quota", "pods never ready: the deadline fires, abort works, stable is untouched"})
     void aQuotaThatWasTightenedAfterPreflight() {
-        fails(
+        assertFails(
                 Cause.of(rig -> rig.servers
                         .get(A)
                         .create(
@@ -100,7 +100,7 @@ class NeverReadyTest {
                 .endSpec()
                 .build();
         ClusterSpec.Simulate small = new ClusterSpec.Simulate(2, 1, "2", "8Gi");
-        fails(new Cause(small, big, Specs.of("cart"), rig -> {}), "Unschedulable", "Insufficient cpu");
+        assertFails(new Cause(small, big, Specs.of("cart"), rig -> {}), "Unschedulable", "Insufficient cpu");
     }
 
     @Test
@@ -123,7 +123,7 @@ class NeverReadyTest {
                 .endTemplate()
                 .endSpec()
                 .build();
-        fails(
+        assertFails(
                 new Cause(
                         ClusterSpec.Simulate.DEFAULT,
                         Rig.deployment("cart", 4, "cart:v1"),
@@ -138,7 +138,7 @@ class NeverReadyTest {
     void podsThatCrashBeforeTheyCount() {
         Rig rig = new Rig(48, A).app("cart", 4).settled();
         rig.images.get(A).set("cart:v2", ImageBehaviour.NORMAL.crashesAfter(Duration.ofSeconds(20)));
-        Set<String> stable = living(rig);
+        Set<String> stable = podNames(rig);
         Release release = rig.start(rig.specs("cart", Rig.pods(1), Rig.rest())
                 .minReady(Duration.ofMinutes(1))
                 .build());
@@ -146,30 +146,30 @@ class NeverReadyTest {
         assertThat(result.outcome()).as(rig::tail).isEqualTo(Outcome.ROLLED_BACK);
         assertThat(result.reason()).contains("CrashLoopBackOff");
         assertThat(rig.checks).isEmpty();
-        untouched(rig, stable);
+        assertUntouched(rig, stable);
     }
 
-    private static void fails(Cause cause, String... reasons) {
+    private static void assertFails(Cause cause, String... reasons) {
         deadlineFires(cause, reasons);
         abortWorks(cause);
     }
 
     private static void deadlineFires(Cause cause, String... reasons) {
         Rig rig = rig(cause);
-        Set<String> stable = living(rig);
-        Duration begin = rig.time.elapsed();
-        Release release = begin(rig, cause);
+        Set<String> stable = podNames(rig);
+        Duration startedAt = rig.time.elapsed();
+        Release release = start(rig, cause);
         ReleaseResult result = rig.end(release);
         assertThat(result.outcome()).as(rig::tail).isEqualTo(Outcome.ROLLED_BACK);
         assertThat(result.reason()).contains("0 of 1 pods serve").contains(reasons);
-        assertThat(rig.time.elapsed().minus(begin)).isBetween(DEADLINE, DEADLINE.plusMinutes(1));
-        untouched(rig, stable);
+        assertThat(rig.time.elapsed().minus(startedAt)).isBetween(DEADLINE, DEADLINE.plusMinutes(1));
+        assertUntouched(rig, stable);
     }
 
     private static void abortWorks(Cause cause) {
         Rig rig = rig(cause);
-        Set<String> stable = living(rig);
-        Release release = begin(rig, cause);
+        Set<String> stable = podNames(rig);
+        Release release = start(rig, cause);
         rig.time.advance(Duration.ofMinutes(1));
         assertThat(release.status()).contains("0 of 1");
         Duration aborted = rig.time.elapsed();
@@ -179,34 +179,34 @@ class NeverReadyTest {
         assertThat(result.outcome()).as(rig::tail).isEqualTo(Outcome.ROLLED_BACK);
         assertThat(result.reason()).contains("anna");
         assertThat(rig.time.elapsed().minus(aborted)).isLessThan(Duration.ofMinutes(1));
-        untouched(rig, stable);
+        assertUntouched(rig, stable);
     }
 
     private static Rig rig(Cause cause) {
         return new Rig(47, cause.machines(), A).app(A, cause.app()).settled();
     }
 
-    private static Release begin(Rig rig, Cause cause) {
+    private static Release start(Rig rig, Cause cause) {
         Release release = rig.start(cause.specs()
                 .clusters(A)
                 .batches(Rig.pods(1), Rig.rest())
                 .progressDeadline(DEADLINE)
                 .build());
-        rig.untilSaid("CLUSTER_STARTED");
+        rig.untilLogged("CLUSTER_STARTED");
         cause.trouble().accept(rig);
         return release;
     }
 
-    private static Set<String> living(Rig rig) {
+    private static Set<String> podNames(Rig rig) {
         return rig.servers.get(A).list(Kind.POD, Rig.NS, null).stream()
                 .map(Pod::getMetadata)
                 .map(meta -> meta.getName())
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private static void untouched(Rig rig, Set<String> stable) {
+    private static void assertUntouched(Rig rig, Set<String> stable) {
         rig.settled();
         rig.assertClean(A, "cart", "cart:v1", 4);
-        assertThat(living(rig)).isEqualTo(stable);
+        assertThat(podNames(rig)).isEqualTo(stable);
     }
 }

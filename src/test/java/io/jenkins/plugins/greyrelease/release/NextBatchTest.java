@@ -25,12 +25,12 @@ import org.junit.jupiter.params.provider.EnumSource;
 class NextBatchTest {
     private final Rig rig = new Rig(93, "gd9-a", "gd9-b").app("cart", 4).settled();
     /** These verdicts stay pending unless a test completes them. */
-    private final List<CompletableFuture<Verdict>> asked = new ArrayList<>();
+    private final List<CompletableFuture<Verdict>> pendingVerdicts = new ArrayList<>();
 
-    private Release begin(Spread spread, OnFailure onFailure) {
+    private Release start(Spread spread, OnFailure onFailure) {
         rig.judge = batch -> {
             CompletableFuture<Verdict> verdict = new CompletableFuture<>();
-            asked.add(verdict);
+            pendingVerdicts.add(verdict);
             return verdict;
         };
         return rig.start(rig.specs("cart", Rig.pods(1), Rig.pods(1), Rig.rest())
@@ -50,14 +50,14 @@ class NextBatchTest {
         rig.servers.keySet().forEach(cluster -> rig.invariants.permit(cluster, "cart", batch));
     }
 
-    private void checks(int count) {
+    private void awaitChecks(int count) {
         rig.until(() -> rig.checks.size() == count);
         rig.time.advance(Duration.ofMinutes(5));
         assertThat(rig.checks).as(rig::tail).hasSize(count);
     }
 
-    private void ends(Release release) {
-        asked.forEach(each -> each.complete(new Verdict.Passed()));
+    private void assertReleased(Release release) {
+        pendingVerdicts.forEach(each -> each.complete(new Verdict.Passed()));
         rig.judge = batch -> CompletableFuture.completedFuture(new Verdict.Passed());
         assertThat(rig.end(release).outcome()).as(rig::tail).isEqualTo(Outcome.RELEASED);
         rig.settled();
@@ -67,80 +67,80 @@ class NextBatchTest {
 
     @ParameterizedTest
     @EnumSource(Spread.class)
-    void theCheckThatRunsIsEndedAndTheNextOneIsWaitedFor(Spread spread) {
-        Release release = begin(spread, OnFailure.ROLLBACK);
-        checks(1);
+    void nextCancelsCurrentCheckAndAwaitsTheFollowingOne(Spread spread) {
+        Release release = start(spread, OnFailure.ROLLBACK);
+        awaitChecks(1);
         permit(2);
         assertThat(next(release)).contains("check of batch 1 of 3 in gd9-a").contains("checked as agreed");
-        checks(2);
+        awaitChecks(2);
         assertThat(rig.verdicts.get(0)).isCancelled();
         assertThat(rig.verdicts.get(1)).isNotDone();
         assertThat(rig.checks.get(1).batch()).isEqualTo(2);
-        assertThat(rig.said("batch 1 was not checked: alice asked for the next batch"))
+        assertThat(rig.hasLogged("batch 1 was not checked: alice asked for the next batch"))
                 .isTrue();
-        ends(release);
+        assertReleased(release);
     }
 
     @Test
-    void twiceInARowIsTwoBatches() {
-        Release release = begin(Spread.SEQUENCE, OnFailure.ROLLBACK);
-        checks(1);
+    void nextInTwoBatchesSkipsTwoChecks() {
+        Release release = start(Spread.SEQUENCE, OnFailure.ROLLBACK);
+        awaitChecks(1);
         permit(3);
         next(release);
-        rig.untilSaid("BATCH_STARTED gd9-a batch 2");
+        rig.untilLogged("BATCH_STARTED gd9-a batch 2");
         assertThat(next(release)).contains("check of batch 2 of 3 in gd9-a");
-        checks(2);
+        awaitChecks(2);
         assertThat(rig.checks.get(1).batch()).isEqualTo(3);
-        ends(release);
+        assertReleased(release);
     }
 
     @Test
-    void twiceInTheSameBatchIsOne() {
-        Release release = begin(Spread.SEQUENCE, OnFailure.ROLLBACK);
-        rig.untilSaid("BATCH_STARTED gd9-a batch 1");
+    void nextTwiceInOneBatchSkipsOneCheck() {
+        Release release = start(Spread.SEQUENCE, OnFailure.ROLLBACK);
+        rig.untilLogged("BATCH_STARTED gd9-a batch 1");
         permit(2);
         assertThat(next(release)).contains("check of batch 1 of 3 in gd9-a");
         assertThat(next(release)).contains("check of batch 1 of 3 in gd9-a");
-        checks(1);
+        awaitChecks(1);
         assertThat(rig.checks.get(0).batch()).isEqualTo(2);
-        ends(release);
+        assertReleased(release);
     }
 
     @Test
-    void aReleaseThatStandsStillAfterAFailedCheckGoesOnWithTheNextBatch() {
-        Release release = begin(Spread.SEQUENCE, OnFailure.PAUSE);
-        checks(1);
-        asked.get(0).complete(new Verdict.Rejected("errors"));
-        rig.untilSaid("PAUSED");
+    void nextResumesReleasePausedByFailedCheck() {
+        Release release = start(Spread.SEQUENCE, OnFailure.PAUSE);
+        awaitChecks(1);
+        pendingVerdicts.get(0).complete(new Verdict.Rejected("errors"));
+        rig.untilLogged("PAUSED");
         permit(2);
         next(release);
-        checks(2);
+        awaitChecks(2);
         assertThat(rig.checks.get(1).batch()).isEqualTo(2);
-        ends(release);
+        assertReleased(release);
     }
 
     @Test
-    void itIsHeardByWhoeverDrivesAndByWhoeverComesNext() {
-        Release first = begin(Spread.SEQUENCE, OnFailure.ROLLBACK);
-        checks(1);
+    void remoteNextIsExecutedByCurrentOrNextOwner() {
+        Release first = start(Spread.SEQUENCE, OnFailure.ROLLBACK);
+        awaitChecks(1);
         permit(2);
-        assertThat(ask()).isInstanceOfSatisfying(Answer.Heard.class, heard -> {
+        assertThat(sendNextRemotely()).isInstanceOfSatisfying(Answer.Heard.class, heard -> {
             assertThat(heard.words().orElseThrow()).contains("check of batch 1 of 3 in gd9-a");
             assertThat(heard.refused()).isFalse();
         });
-        checks(2);
+        awaitChecks(2);
         first.detach();
         permit(3);
-        assertThat(ask()).isInstanceOf(Answer.Undriven.class);
-        Release second = rig.again(rig.specs("cart", Rig.pods(1), Rig.pods(1), Rig.rest())
+        assertThat(sendNextRemotely()).isInstanceOf(Answer.Undriven.class);
+        Release second = rig.rerun(rig.specs("cart", Rig.pods(1), Rig.pods(1), Rig.rest())
                 .onFailure(OnFailure.ROLLBACK)
                 .build());
-        checks(3);
+        awaitChecks(3);
         assertThat(rig.checks.get(2).batch()).isEqualTo(3);
-        ends(second);
+        assertReleased(second);
     }
 
-    private Answer ask() {
+    private Answer sendNextRemotely() {
         CompletableFuture<Answer> answer = ReleasesUnderWay.find(
                         rig.fleet(new ControllerProcess()), Rig.NS, "cart", rig.time)
                 .thenCompose(now -> new RemoteCommand(
@@ -150,16 +150,16 @@ class NextBatchTest {
                                 new RemoteCommand.Wish(Command.NEXT, "alice", List.of()),
                                 rig.time,
                                 rig.ids())
-                        .ask());
+                        .send());
         rig.until(answer::isDone);
         return answer.join();
     }
 
     @Test
-    void whereNoBatchWaitsForACheckItIsRefused() {
-        Release release = begin(Spread.SEQUENCE, OnFailure.ROLLBACK);
+    void nextIsRejectedDuringPreflightAndRollback() {
+        Release release = start(Spread.SEQUENCE, OnFailure.ROLLBACK);
         assertThatThrownBy(() -> next(release)).hasMessageContaining("preflight");
-        checks(1);
+        awaitChecks(1);
         release.command(Command.ROLL_BACK_NOW, "bob");
         assertThatThrownBy(() -> next(release))
                 .hasMessageContaining("rolls back")
@@ -167,7 +167,7 @@ class NextBatchTest {
     }
 
     @Test
-    void whatAnEarlierDriverSaysOfItCountsAsRefused() {
+    void unknownCommandResponseOfOlderOwnerCountsAsRejected() {
         String line = "{\"text\":\"asked here for next.a1b2c.bob: that is no order known here; nothing is done\"}";
         Answer.Heard earlier = new Answer.Heard("old", RecordLines.answer(line, "next.a1b2c.bob"));
         assertThat(earlier.refused()).isTrue();
@@ -175,17 +175,17 @@ class NextBatchTest {
 
     @Test
     void promotingNamesTheBatchesThatAreLeftUnchecked() {
-        Release release = begin(Spread.SEQUENCE, OnFailure.ROLLBACK);
-        checks(1);
+        Release release = start(Spread.SEQUENCE, OnFailure.ROLLBACK);
+        awaitChecks(1);
         permit(2);
         next(release);
-        rig.untilSaid("BATCH_STARTED gd9-a batch 2");
+        rig.untilLogged("BATCH_STARTED gd9-a batch 2");
         assertThat(release.checksLeft()).containsExactly("gd9-a: batches 2 to 3 of 3", "gd9-b: batches 1 to 3 of 3");
         permit(Integer.MAX_VALUE);
         CompletableFuture<String> promoted = release.command(Command.PROMOTE_NOW, "alice");
         rig.until(promoted::isDone);
         assertThat(promoted.join()).contains("(gd9-a: batches 2 to 3 of 3; gd9-b: batches 1 to 3 of 3)");
         assertThat(release.checksLeft()).isEmpty();
-        ends(release);
+        assertReleased(release);
     }
 }

@@ -51,7 +51,7 @@ class NextVersionTest {
     }
 
     @Test
-    void theSameVersionMayBeTriedAgainOnceItIsMended() {
+    void sameVersionCanBeRetriedAfterAFix() {
         bad("cart:v2");
         release("cart:v2", Outcome.ROLLED_BACK);
         rig.images.get(B).set("cart:v2", ImageBehaviour.NORMAL);

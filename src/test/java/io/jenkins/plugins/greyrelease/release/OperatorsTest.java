@@ -39,7 +39,7 @@ class OperatorsTest {
         return moments().filter(each -> each.get()[2].equals(1) && each.get()[1] != Spread.FILL);
     }
 
-    private Release begin(Moment moment, Spread spread, int maxParallel) {
+    private Release start(Moment moment, Spread spread, int maxParallel) {
         rig.judge = batch -> {
             CompletableFuture<Verdict> verdict = new CompletableFuture<>();
             rig.time.after(Duration.ofSeconds(30), () -> verdict.complete(new Verdict.Passed()));
@@ -54,7 +54,7 @@ class OperatorsTest {
         return release;
     }
 
-    private String answer(Release release, Command command) {
+    private String send(Release release, Command command) {
         CompletableFuture<String> answer = release.command(command, "alice");
         rig.until(answer::isDone);
         return answer.join();
@@ -67,7 +67,7 @@ class OperatorsTest {
     @ParameterizedTest(name = "{0}, {1}, {2} at once")
     @MethodSource("moments")
     void aPauseStopsGrowthUntilItIsResumed(Moment moment, Spread spread, int maxParallel) {
-        Release release = begin(moment, spread, maxParallel);
+        Release release = start(moment, spread, maxParallel);
         CompletableFuture<String> paused = release.command(Command.PAUSE, "alice");
         rig.until(paused::isDone);
         if (moment == Moment.IN_THE_HAND_OVER && spread != Spread.SEQUENCE && paused.isCompletedExceptionally()) {
@@ -84,9 +84,9 @@ class OperatorsTest {
         assertThat(rig.checks).hasSize(checks);
         assertThat(release.result()).as(rig::tail).isNotDone();
         assertThat(release.status()).contains("paused by alice");
-        assertThat(answer(release, Command.PAUSE)).contains("already").contains("paused by alice");
+        assertThat(send(release, Command.PAUSE)).contains("already").contains("paused by alice");
 
-        assertThat(answer(release, Command.RESUME)).contains("goes on");
+        assertThat(send(release, Command.RESUME)).contains("goes on");
         assertThat(rig.end(release).outcome()).as(rig::tail).isEqualTo(Outcome.RELEASED);
         rig.settled();
         rig.assertClean("gd9-a", "cart", "cart:v2", 3);
@@ -97,8 +97,8 @@ class OperatorsTest {
     @MethodSource("moments")
     @Scenario({"rollback in the soak", "rollback during the hand-over"})
     void rollBackNowTakesEverythingBack(Moment moment, Spread spread, int maxParallel) {
-        Release release = begin(moment, spread, maxParallel);
-        assertThat(answer(release, Command.ROLL_BACK_NOW)).containsAnyOf("rolls back", "before it begins");
+        Release release = start(moment, spread, maxParallel);
+        assertThat(send(release, Command.ROLL_BACK_NOW)).containsAnyOf("rolls back", "before it begins");
         ReleaseResult result = rig.end(release);
         assertThat(result.outcome())
                 .as(rig::tail)
@@ -111,19 +111,19 @@ class OperatorsTest {
 
     @ParameterizedTest(name = "{0}, {1}, {2} at once")
     @MethodSource("someMoments")
-    void promoteNowSkipsWhatIsLeftOfChecks(Moment moment, Spread spread, int maxParallel) {
-        Release release = begin(moment, spread, maxParallel);
+    void promoteNowSkipsRemainingChecks(Moment moment, Spread spread, int maxParallel) {
+        Release release = start(moment, spread, maxParallel);
         if (moment == Moment.BEFORE_THE_FIRST_BATCH) {
-            assertThatThrownBy(() -> answer(release, Command.PROMOTE_NOW)).hasMessageContaining("preflight");
-            rig.until(() -> rig.said("STARTED"));
+            assertThatThrownBy(() -> send(release, Command.PROMOTE_NOW)).hasMessageContaining("preflight");
+            rig.until(() -> rig.hasLogged("STARTED"));
         }
         rig.invariants.permit("gd9-a", "cart", Integer.MAX_VALUE);
         rig.invariants.permit("gd9-b", "cart", Integer.MAX_VALUE);
         int checks = rig.checks.size();
-        assertThat(answer(release, Command.PROMOTE_NOW)).contains("without further checks");
+        assertThat(send(release, Command.PROMOTE_NOW)).contains("without further checks");
         assertThat(rig.end(release).outcome()).as(rig::tail).isEqualTo(Outcome.RELEASED);
         assertThat(rig.checks).hasSize(checks);
-        assertThat(rig.said("promoted by alice")).isTrue();
+        assertThat(rig.hasLogged("promoted by alice")).isTrue();
         rig.settled();
         rig.assertClean("gd9-a", "cart", "cart:v2", 3);
         rig.assertClean("gd9-b", "cart", "cart:v2", 3);
@@ -133,8 +133,8 @@ class OperatorsTest {
     @MethodSource("someMoments")
     @Scenario("abort while promoting")
     void anAbortTakesEverythingBackUnlessOnAbortSaysOtherwise(Moment moment, Spread spread, int maxParallel) {
-        Release release = begin(moment, spread, maxParallel);
-        assertThat(answer(release, Command.ABORT)).containsAnyOf("onAbort is rollback", "before it begins");
+        Release release = start(moment, spread, maxParallel);
+        assertThat(send(release, Command.ABORT)).containsAnyOf("onAbort is rollback", "before it begins");
         ReleaseResult result = rig.end(release);
         assertThat(result.reason()).contains("stopped by alice");
         rig.settled();
@@ -144,14 +144,14 @@ class OperatorsTest {
 
     @ParameterizedTest
     @EnumSource(Command.class)
-    void whatIsAskedOfAReleaseThatGoesBackIsAnsweredWithWhatItDoes(Command command) {
-        Release release = begin(Moment.IN_THE_MIDDLE_OF_A_BATCH, Spread.SEQUENCE, 1);
-        answer(release, Command.ROLL_BACK_NOW);
+    void commandsDuringRollbackReportTheRollback(Command command) {
+        Release release = start(Moment.IN_THE_MIDDLE_OF_A_BATCH, Spread.SEQUENCE, 1);
+        send(release, Command.ROLL_BACK_NOW);
         CompletableFuture<String> answer = release.command(command, "bob");
         rig.until(answer::isDone);
-        String said = answer.handle((text, refusal) -> refusal == null ? text : refusal.getMessage())
+        String response = answer.handle((text, refusal) -> refusal == null ? text : refusal.getMessage())
                 .join();
-        assertThat(said).contains("rolls back");
+        assertThat(response).contains("rolls back");
         assertThat(answer.isCompletedExceptionally())
                 .isEqualTo(command != Command.ROLL_BACK_NOW && command != Command.ABORT);
         ReleaseResult result = rig.end(release);
@@ -164,12 +164,10 @@ class OperatorsTest {
     @Test
     @Scenario("abort while rolling back")
     void anAbortLeavesAReleaseThatGoesBackToItsEnd() {
-        Release release = begin(Moment.IN_THE_SOAK, Spread.SEQUENCE, 1);
-        answer(release, Command.ROLL_BACK_NOW);
-        rig.untilSaid("roll back: ");
-        assertThat(answer(release, Command.ABORT))
-                .contains("rolls back already")
-                .contains("the run ends when");
+        Release release = start(Moment.IN_THE_SOAK, Spread.SEQUENCE, 1);
+        send(release, Command.ROLL_BACK_NOW);
+        rig.untilLogged("roll back: ");
+        assertThat(send(release, Command.ABORT)).contains("rolls back already").contains("the run ends when");
         ReleaseResult result = rig.end(release);
         assertThat(result.outcome()).isEqualTo(Outcome.ROLLED_BACK);
         assertThat(result.reason()).isEqualTo("rolled back by alice");
@@ -182,7 +180,7 @@ class OperatorsTest {
     @Scenario({"rollback after the hand-over", "rollback at once"})
     void afterTheEndGoingBackIsAReleaseOfTheVersionBefore() {
         rig.end(rig.start(rig.specs("cart", Rig.rest()).build()));
-        rig.invariants.began("cart");
+        rig.invariants.releaseStarted("cart");
         Release back = rig.start(rig.specs("cart", Rig.rest()).earlier().build());
         assertThat(rig.end(back).outcome()).as(rig::tail).isEqualTo(Outcome.RELEASED);
         rig.settled();
@@ -193,10 +191,10 @@ class OperatorsTest {
     @Test
     @Scenario("rollback after the hand-over")
     void aClusterThatWasHandedOverIsTakenBackToo() {
-        Release release = begin(Moment.BEFORE_THE_FIRST_BATCH, Spread.SEQUENCE, 1);
-        rig.untilSaid("BATCH_REACHED gd9-b batch 1");
+        Release release = start(Moment.BEFORE_THE_FIRST_BATCH, Spread.SEQUENCE, 1);
+        rig.untilLogged("BATCH_REACHED gd9-b batch 1");
         assertThat(rig.pods("gd9-a", "cart:v2")).isEqualTo(3);
-        answer(release, Command.ROLL_BACK_NOW);
+        send(release, Command.ROLL_BACK_NOW);
         assertThat(rig.end(release).outcome()).as(rig::tail).isEqualTo(Outcome.ROLLED_BACK);
         rig.settled();
         rig.assertClean("gd9-a", "cart", "cart:v1", 3);
@@ -205,43 +203,43 @@ class OperatorsTest {
 
     @ParameterizedTest
     @EnumSource(Command.class)
-    void nothingIsAskedOfAReleaseThatHasEnded(Command command) {
-        Release release = begin(Moment.BEFORE_THE_FIRST_BATCH, Spread.SEQUENCE, 1);
+    void endedReleaseRejectsCommands(Command command) {
+        Release release = start(Moment.BEFORE_THE_FIRST_BATCH, Spread.SEQUENCE, 1);
         rig.end(release);
-        assertThatThrownBy(() -> answer(release, command))
+        assertThatThrownBy(() -> send(release, command))
                 .hasMessageContaining("has ended")
                 .hasMessageContaining(command == Command.ROLL_BACK_NOW ? "step rollback" : "new one");
     }
 
     @Test
-    void resumeIsRefusedWhereNothingStandsStill() {
-        Release release = begin(Moment.WHILE_A_CHECK_RUNS, Spread.SEQUENCE, 1);
-        assertThatThrownBy(() -> answer(release, Command.RESUME)).hasMessageContaining("is not paused");
+    void resumeIsRejectedIfNotPaused() {
+        Release release = start(Moment.WHILE_A_CHECK_RUNS, Spread.SEQUENCE, 1);
+        assertThatThrownBy(() -> send(release, Command.RESUME)).hasMessageContaining("is not paused");
     }
 
     @Test
     void aPauseDoesNotKeepCapacityFromBeingRestored() {
-        Release release = begin(Moment.WHILE_A_CHECK_RUNS, Spread.SEQUENCE, 1);
-        answer(release, Command.PAUSE);
+        Release release = start(Moment.WHILE_A_CHECK_RUNS, Spread.SEQUENCE, 1);
+        send(release, Command.PAUSE);
         assertThat(rig.stable("gd9-a", "cart").getSpec().getReplicas()).isEqualTo(1);
         rig.breakImage("gd9-a", "cart:v2");
         rig.time.advance(Duration.ofMinutes(1));
         assertThat(rig.pods("gd9-a", "cart:v1")).as(rig::tail).isEqualTo(3);
-        answer(release, Command.ROLL_BACK_NOW);
+        send(release, Command.ROLL_BACK_NOW);
         assertThat(rig.end(release).outcome()).isEqualTo(Outcome.ROLLED_BACK);
         rig.settled();
         rig.assertClean("gd9-a", "cart", "cart:v1", 3);
     }
 
     @Test
-    void anAnswerOfACheckThatWasSkippedTurnsNothing() {
+    void verdictOfSkippedCheckIsIgnored() {
         CompletableFuture<Verdict> asked = new CompletableFuture<>();
         rig.judge = batch -> asked;
         Release release = rig.start(rig.specs("cart", Rig.pods(1), Rig.rest()).build());
         rig.until(() -> !rig.checks.isEmpty());
         rig.invariants.permit("gd9-a", "cart", Integer.MAX_VALUE);
         rig.invariants.permit("gd9-b", "cart", Integer.MAX_VALUE);
-        answer(release, Command.PROMOTE_NOW);
+        send(release, Command.PROMOTE_NOW);
         asked.complete(new Verdict.Rejected("errors"));
         assertThat(rig.end(release).outcome()).as(rig::tail).isEqualTo(Outcome.RELEASED);
     }

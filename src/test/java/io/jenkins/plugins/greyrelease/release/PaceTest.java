@@ -27,7 +27,7 @@ class PaceTest {
             new Rig(1, CLUSTERS.toArray(String[]::new)).app("cart", 10).settled();
     private final ControllerProcess process = new ControllerProcess();
     /** For each batch in order, when its first new pod was created and when its last became ready. */
-    private final List<Duration> made = new ArrayList<>();
+    private final List<Duration> created = new ArrayList<>();
 
     private final List<Duration> ready = new ArrayList<>();
     private int batches;
@@ -37,7 +37,7 @@ class PaceTest {
         Release release = rig.rollouts(process)
                 .start(rig.specs("cart", Rig.pods(1), Rig.pods(4), Rig.rest()).build(), rig, IfBusy.REFUSE);
         assertThat(rig.end(release).outcome()).as(rig::tail).isEqualTo(Outcome.RELEASED);
-        assertThat(made).hasSize(BATCHES * CLUSTERS.size());
+        assertThat(created).hasSize(BATCHES * CLUSTERS.size());
     }
 
     private void stored(StoredChange<?> change) {
@@ -46,7 +46,7 @@ class PaceTest {
             return;
         }
         if (change.before() == null && rig.checks.size() == batches) {
-            made.add(rig.time.elapsed());
+            created.add(rig.time.elapsed());
             ready.add(rig.time.elapsed());
             batches++;
         } else if (change.before() instanceof Pod before && !PodState.ready(before) && PodState.ready(pod)) {
@@ -55,13 +55,13 @@ class PaceTest {
     }
 
     @Test
-    void theFirstPodComesAtOnceAndNoBatchIsKeptWaiting() {
-        Duration begun = rig.time.elapsed();
+    void firstPodAndEachBatchStartWithoutDelay() {
+        Duration startedAt = rig.time.elapsed();
         released();
-        assertThat(made.get(0).minus(begun)).isLessThan(Duration.ofMillis(150));
-        for (int batch = 1; batch < made.size(); batch++) {
+        assertThat(created.get(0).minus(startedAt)).isLessThan(Duration.ofMillis(150));
+        for (int batch = 1; batch < created.size(); batch++) {
             boolean nextCluster = batch % BATCHES == 0;
-            assertThat(made.get(batch).minus(ready.get(batch - 1)))
+            assertThat(created.get(batch).minus(ready.get(batch - 1)))
                     .as("from batch " + batch + " to the next one")
                     .isLessThan(Duration.ofMillis(nextCluster ? 500 : 100));
         }

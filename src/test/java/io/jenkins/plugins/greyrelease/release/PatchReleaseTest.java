@@ -34,7 +34,7 @@ class PatchReleaseTest {
         return new Change.Patched(rest, TemplatePatch.read("p.yaml", "{spec: {template: " + template + "}}"));
     }
 
-    private static Rig two() {
+    private static Rig twoClusters() {
         return new Rig(81, A, B).app(A, "cart", PODS).app(B, "cart", PODS).settled();
     }
 
@@ -58,8 +58,8 @@ class PatchReleaseTest {
     }
 
     @Test
-    void aPatchAloneGoesThroughTheBatchesOfEachClusterAndBack() {
-        Rig rig = two();
+    void patchIsReleasedInBatchesAndCanBeRolledBack() {
+        Rig rig = twoClusters();
         assertThat(release(rig, level("debug")).outcome()).as(rig::tail).isEqualTo(Outcome.RELEASED);
         assertThat(rig.checks).hasSize(4);
         for (String cluster : List.of(A, B)) {
@@ -75,8 +75,8 @@ class PatchReleaseTest {
     }
 
     @Test
-    void aMistakeIsFoundInTheFirstBatchAndTakenBack() {
-        Rig rig = two();
+    void badPatchIsRolledBackAfterFirstBatch() {
+        Rig rig = twoClusters();
         rig.judge = batch -> CompletableFuture.completedFuture(new Verdict.Rejected("too slow"));
         assertThat(release(rig, level("trace")).outcome()).isEqualTo(Outcome.ROLLED_BACK);
         assertThat(rig.checks).hasSize(1);
@@ -85,8 +85,8 @@ class PatchReleaseTest {
     }
 
     @Test
-    void anImageAndAPatchComeTogether() {
-        Rig rig = two();
+    void imageAndPatchAreReleasedTogether() {
+        Rig rig = twoClusters();
         Change image = new Change.Image(Optional.empty(), "cart:v2");
         release(rig, patch(Optional.of(image), "{spec: {terminationGracePeriodSeconds: 7}}"));
         rig.assertClean(A, "cart", "cart:v2", PODS);
@@ -101,7 +101,7 @@ class PatchReleaseTest {
     }
 
     @Test
-    void whoVotesSeesTheLinesThatChange() {
+    void patchedLinesAreAvailableToApprovers() {
         Rig rig = new Rig(82, A).app(A, "cart", PODS).settled();
         rig.judge = batch -> new CompletableFuture<>();
         Release release = rig.start(rig.specs("cart", Rig.pods(1), Rig.rest())
@@ -123,18 +123,18 @@ class PatchReleaseTest {
             {spec: {containers: [{name: other}]}}          | names the container other, which the pods do not have (they have server)
             {spec: {containers: [{name: server, image: 'cart:v1'}]}} | changes nothing
             """)
-    void refusesWhatMustNotBePatchedBeforeAnythingChanges(String template, String why) {
-        Rig rig = two();
+    void invalidPatchIsRejectedBeforeAnyChange(String template, String reason) {
+        Rig rig = twoClusters();
         String before = rig.stable(A, "cart").getMetadata().getResourceVersion();
         ReleaseResult result = release(rig, patch(template));
         assertThat(result.outcome()).isEqualTo(Outcome.REFUSED);
-        assertThat(result.reason()).contains(why);
+        assertThat(result.reason()).contains(reason);
         assertThat(rig.stable(A, "cart").getMetadata().getResourceVersion()).isEqualTo(before);
     }
 
     @Test
-    void theSamePatchAgainEndsWell() {
-        Rig rig = two();
+    void repeatingTheSamePatchSucceeds() {
+        Rig rig = twoClusters();
         release(rig, level("debug"));
         ReleaseResult again = release(rig, level("debug"));
         assertThat(again.outcome()).isEqualTo(Outcome.RELEASED);
@@ -142,7 +142,7 @@ class PatchReleaseTest {
     }
 
     @Test
-    void theProcessMayDieAtAnyWriteOfADeployment() {
+    void releaseSurvivesCrashAtEachDeploymentWrite() {
         ControllerProcess whole = new ControllerProcess();
         killed(whole);
         int writes = 0;
@@ -150,23 +150,23 @@ class PatchReleaseTest {
             PortCall asked = whole.calls().get(call - 1);
             if (asked.write() && asked.kind() == Kind.DEPLOYMENT) {
                 writes++;
-                ControllerProcess life = new ControllerProcess();
-                life.dieAt(each -> true, call, Moment.values()[call % Moment.values().length]);
-                killed(life);
-                assertThat(life.alive()).as("alive after call " + call).isFalse();
+                ControllerProcess process = new ControllerProcess();
+                process.dieAt(each -> true, call, Moment.values()[call % Moment.values().length]);
+                killed(process);
+                assertThat(process.alive()).as("alive after call " + call).isFalse();
             }
         }
         assertThat(writes).as(() -> whole.calls().toString()).isGreaterThan(8);
     }
 
-    private static void killed(ControllerProcess life) {
+    private static void killed(ControllerProcess process) {
         Rig rig = new Rig(83, A).app(A, "cart", PODS).settled();
         ReleaseSpec spec = rig.specs("cart", Rig.pods(1), Rig.rest())
                 .change(level("debug"))
                 .build();
-        ReleaseResult result = rig.survived(life, spec);
+        ReleaseResult result = rig.runWithRecovery(process, spec);
         assertThat(result.outcome())
-                .as(() -> "killed at call " + life.calls().size() + " " + life.calls() + "\n" + rig.tail())
+                .as(() -> "killed at call " + process.calls().size() + " " + process.calls() + "\n" + rig.tail())
                 .isEqualTo(Outcome.RELEASED);
         rig.settled();
         rig.assertClean(A, "cart", "cart:v1", PODS);

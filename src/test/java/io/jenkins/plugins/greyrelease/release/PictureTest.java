@@ -37,8 +37,8 @@ class PictureTest {
         return release;
     }
 
-    private static ClusterPicture of(ReleaseStatus picture, String cluster) {
-        return picture.clusters().stream()
+    private static ClusterPicture of(ReleaseStatus status, String cluster) {
+        return status.clusters().stream()
                 .filter(each -> each.cluster().equals(cluster))
                 .findFirst()
                 .orElseThrow();
@@ -49,51 +49,51 @@ class PictureTest {
     }
 
     @Test
-    void beforePreflightHasPassedItSaysThatNothingWasChanged() {
+    void statusDuringPreflightReportsNoChanges() {
         Release release = start(inTwoBatches());
-        ReleaseStatus picture = release.picture();
-        assertThat(picture.release()).isEmpty();
-        assertThat(picture.course()).isEqualTo(Course.PREFLIGHT);
-        assertThat(picture.state()).contains("before anything is changed");
-        assertThat(picture.image()).isEqualTo("cart:v2");
-        assertThat(picture.clusters()).extracting(ClusterPicture::cluster).containsExactly("gd9-a", "gd9-b");
+        ReleaseStatus status = release.picture();
+        assertThat(status.release()).isEmpty();
+        assertThat(status.course()).isEqualTo(Course.PREFLIGHT);
+        assertThat(status.state()).contains("before anything is changed");
+        assertThat(status.image()).isEqualTo("cart:v2");
+        assertThat(status.clusters()).extracting(ClusterPicture::cluster).containsExactly("gd9-a", "gd9-b");
     }
 
     @Test
-    void atACheckItShowsBatchPodsAndWhoseTurnItIs() {
+    void statusDuringCheckShowsBatchPodsAndActiveCluster() {
         Release release = untilFirstCheck(inTwoBatches());
-        ReleaseStatus picture = release.picture();
-        assertThat(picture.release()).isEqualTo(release.id());
-        assertThat(picture.course()).isEqualTo(Course.FORWARD);
-        assertThat(picture.state()).isEqualTo("check of batch 1 of 2 in gd9-a");
-        ClusterPicture first = of(picture, "gd9-a");
+        ReleaseStatus status = release.picture();
+        assertThat(status.release()).isEqualTo(release.id());
+        assertThat(status.course()).isEqualTo(Course.FORWARD);
+        assertThat(status.state()).isEqualTo("check of batch 1 of 2 in gd9-a");
+        ClusterPicture first = of(status, "gd9-a");
         assertThat(pods(first)).containsExactly(3, 3, 1, 1);
         assertThat(List.of(first.batch(), first.batches(), first.desired())).containsExactly(1, 2, 4);
         assertThat(first.part()).isEqualTo(Part.UNDER_WAY);
-        ClusterPicture second = of(picture, "gd9-b");
+        ClusterPicture second = of(status, "gd9-b");
         assertThat(pods(second)).containsExactly(4, 4, 0, 0);
         assertThat(second.standing()).isEqualTo("not its turn");
-        assertThat(picture.clusters()).noneMatch(ClusterPicture::paused);
+        assertThat(status.clusters()).noneMatch(ClusterPicture::paused);
     }
 
     @Test
-    void aNewProcessShowsThePodsThatAreThereWhileItWaitsForTheLeaseOfTheOneThatDied() {
+    void newProcessShowsPodsWhileWaitingForLease() {
         untilFirstCheck(inTwoBatches());
-        Release again = rig.again(inTwoBatches().build());
+        Release again = rig.rerun(inTwoBatches().build());
         rig.until(() -> of(again.picture(), "gd9-a").standing().contains("who drives the app's release"));
         assertThat(pods(of(again.picture(), "gd9-a"))).containsExactly(3, 3, 1, 1);
         assertThat(pods(of(again.picture(), "gd9-b"))).containsExactly(4, 4, 0, 0);
     }
 
     @Test
-    void aWaveOverSeveralClustersIsToldAsOne() {
+    void multiClusterWaveIsReportedOnce() {
         Release release =
                 untilFirstCheck(rig.specs("cart", Rig.pods(2), Rig.rest()).spread(Spread.EVEN));
         assertThat(release.picture().state()).isEqualTo("check of batch 1 of 2 in gd9-a, gd9-b");
     }
 
     @Test
-    void numbersThatChangeAreAnnouncedAndEndWhereTheClustersEnd() {
+    void podCountChangesAreNotifiedUntilTheFinalState() {
         List<List<Integer>> seen = new ArrayList<>();
         Release release = start(inTwoBatches());
         rig.onChange = () -> {
@@ -120,13 +120,13 @@ class PictureTest {
     }
 
     @Test
-    void aClusterThatHadEndedAndIsTakenBackShowsTheOldVersionAsOld() {
+    void revertedClusterShowsOldVersionAsOld() {
         rig.judge = batch -> CompletableFuture.completedFuture(
                 batch.places().get(0).cluster().equals("gd9-b")
                         ? new Verdict.Rejected("5 % of the requests fail")
                         : new Verdict.Passed());
         Release release = start(inTwoBatches());
-        rig.untilSaid("CLUSTER_DONE gd9-a");
+        rig.untilLogged("CLUSTER_DONE gd9-a");
         assertThat(of(release.picture(), "gd9-a").part()).isEqualTo(Part.NEW);
         assertThat(of(release.picture(), "gd9-a").newReady()).isEqualTo(4);
         rig.until(() -> rig.pods("gd9-a", "cart:v1") == 4 && rig.pods("gd9-a", "cart:v2") > 0);
@@ -138,7 +138,7 @@ class PictureTest {
         rig.end(release);
         ReleaseStatus end = release.picture();
         assertThat(end.state()).startsWith("rolled back: check of batch 1 in gd9-b failed");
-        assertThat(rig.said("ROLLED_BACK gd9-a cart runs the old version again"))
+        assertThat(rig.hasLogged("ROLLED_BACK gd9-a cart runs the old version again"))
                 .as(rig::tail)
                 .isTrue();
         assertThat(end.clusters()).allSatisfy(cluster -> {
@@ -148,21 +148,21 @@ class PictureTest {
     }
 
     @Test
-    void aPauseSaysByWhomAndWhatTheChoicesAre() {
+    void pauseShowsUserAndOptions() {
         Release release = untilFirstCheck(inTwoBatches());
         CompletableFuture<String> paused = release.command(Command.PAUSE, "alice");
         rig.until(paused::isDone);
-        ReleaseStatus picture = release.picture();
-        assertThat(picture.course()).isEqualTo(Course.PAUSED);
-        assertThat(picture.state()).isEqualTo("paused by alice. Resume to go on, promote now, or roll back now");
-        assertThat(of(picture, "gd9-a").paused()).isTrue();
+        ReleaseStatus status = release.picture();
+        assertThat(status.course()).isEqualTo(Course.PAUSED);
+        assertThat(status.state()).isEqualTo("paused by alice. Resume to go on, promote now, or roll back now");
+        assertThat(of(status, "gd9-a").paused()).isTrue();
     }
 
     @Test
-    void aFailureThatPausesNamesThePodsTrouble() {
+    void pauseAfterFailureShowsPodProblem() {
         rig.breakImage("gd9-a", "cart:v2");
         Release release = start(inTwoBatches().onFailure(OnFailure.PAUSE).progressDeadline(Duration.ofMinutes(2)));
-        rig.untilSaid("PAUSED");
+        rig.untilLogged("PAUSED");
         ClusterPicture cluster = of(release.picture(), "gd9-a");
         assertThat(pods(cluster)).containsExactly(4, 4, 1, 0);
         assertThat(cluster.paused()).isTrue();
@@ -170,48 +170,46 @@ class PictureTest {
     }
 
     @Test
-    void aClusterThatDoesNotAnswerSaysSoAndKeepsWhatWasSeenLast() {
+    void unreachableClusterIsReportedWithLastPodCounts() {
         Release release = untilFirstCheck(inTwoBatches());
         rig.ports.get("gd9-a").down();
-        rig.untilSaid("UNREACHABLE gd9-a");
-        ReleaseStatus picture = release.picture();
-        assertThat(picture.state()).isEqualTo("waits for gd9-a");
-        assertThat(of(picture, "gd9-a").paused()).isTrue();
-        assertThat(of(picture, "gd9-a").standing()).contains("does not answer");
-        assertThat(pods(of(picture, "gd9-a"))).containsExactly(3, 3, 1, 1);
+        rig.untilLogged("UNREACHABLE gd9-a");
+        ReleaseStatus status = release.picture();
+        assertThat(status.state()).isEqualTo("waits for gd9-a");
+        assertThat(of(status, "gd9-a").paused()).isTrue();
+        assertThat(of(status, "gd9-a").standing()).contains("does not answer");
+        assertThat(pods(of(status, "gd9-a"))).containsExactly(3, 3, 1, 1);
     }
 
     @Test
-    void whatWasRefusedEndsWithTheReasonAndWithoutNumbers() {
+    void rejectedReleaseShowsReasonAndNoProgress() {
         Release release = start(inTwoBatches().clusters("gd9-a", "nowhere"));
         rig.end(release);
-        ReleaseStatus picture = release.picture();
-        assertThat(picture.course()).isEqualTo(Course.ENDED);
-        assertThat(picture.state())
-                .startsWith("refused, nothing was changed: ")
-                .contains("nowhere is not in the fleet");
-        assertThat(picture.clusters()).allMatch(cluster -> cluster.part() == Part.NOT_BEGUN);
+        ReleaseStatus status = release.picture();
+        assertThat(status.course()).isEqualTo(Course.ENDED);
+        assertThat(status.state()).startsWith("refused, nothing was changed: ").contains("nowhere is not in the fleet");
+        assertThat(status.clusters()).allMatch(cluster -> cluster.part() == Part.NOT_BEGUN);
     }
 
     @Test
-    void aNewProcessKnowsTheBatchThatHadBegunAlsoWhereItStandsStill() {
+    void newProcessShowsStartedBatchOfPausedRelease() {
         Release paused = untilFirstCheck(inTwoBatches());
         CompletableFuture<String> answer = paused.command(Command.PAUSE, "alice");
         rig.until(answer::isDone);
         paused.detach();
-        Release release = rig.again(inTwoBatches().build());
-        rig.untilSaid("ATTACHED");
+        Release release = rig.rerun(inTwoBatches().build());
+        rig.untilLogged("ATTACHED");
         assertThat(release.picture().course()).isEqualTo(Course.PAUSED);
         assertThat(of(release.picture(), "gd9-a").batch()).isEqualTo(1);
     }
 
     @Test
-    void aNewProcessShowsClustersThatEndedBeforeItAsWhatTheyRun() {
+    void newProcessShowsFinishedClustersOnNewVersion() {
         Release dying = start(inTwoBatches());
-        rig.untilSaid("CLUSTER_STARTED gd9-b");
+        rig.untilLogged("CLUSTER_STARTED gd9-b");
         dying.detach();
-        Release release = rig.again(inTwoBatches().build());
-        rig.untilSaid("ATTACHED");
+        Release release = rig.rerun(inTwoBatches().build());
+        rig.untilLogged("ATTACHED");
         ClusterPicture ended = of(release.picture(), "gd9-a");
         assertThat(pods(ended)).containsExactly(0, 0, 4, 4);
         assertThat(ended.part()).isEqualTo(Part.NEW);

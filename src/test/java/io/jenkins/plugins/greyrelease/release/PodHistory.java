@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
 final class PodHistory implements AutoCloseable {
     private final Cluster cluster;
     private final String namespace;
-    private final Map<String, Pod> there = new TreeMap<>();
+    private final Map<String, Pod> podsByUid = new TreeMap<>();
     private final List<String> lines = new ArrayList<>();
     private String version;
     private Watch watch;
@@ -40,14 +40,14 @@ final class PodHistory implements AutoCloseable {
         this.cluster = cluster;
         this.namespace = namespace;
         Listing<Pod> now = RealClusters.answer(cluster.list(Kind.POD, namespace, Selector.EVERYTHING));
-        now.items().forEach(pod -> there.put(pod.getMetadata().getUid(), pod));
+        now.items().forEach(pod -> podsByUid.put(pod.getMetadata().getUid(), pod));
         version = now.resourceVersion();
         follow();
     }
 
     /** Returns the UIDs of the pods that are not terminating. */
     synchronized Set<String> living() {
-        return there.values().stream()
+        return podsByUid.values().stream()
                 .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
                 .map(pod -> pod.getMetadata().getUid())
                 .collect(Collectors.toCollection(TreeSet::new));
@@ -88,18 +88,18 @@ final class PodHistory implements AutoCloseable {
 
                 @Override
                 public void event(Type type, Pod pod) {
-                    took(type, pod);
+                    onEvent(type, pod);
                 }
 
                 @Override
                 public void closed(KubeException cause) {
-                    ended(cause);
+                    onWatchClosed(cause);
                 }
             });
         }
     }
 
-    private synchronized void ended(KubeException cause) {
+    private synchronized void onWatchClosed(KubeException cause) {
         if (cause.reason() == KubeException.Reason.EXPIRED) {
             gap = cause;
         } else {
@@ -107,14 +107,14 @@ final class PodHistory implements AutoCloseable {
         }
     }
 
-    private synchronized void took(WatchListener.Type type, Pod pod) {
+    private synchronized void onEvent(WatchListener.Type type, Pod pod) {
         version = pod.getMetadata().getResourceVersion();
         String uid = pod.getMetadata().getUid();
         String name = pod.getMetadata().getName();
-        Pod before = type == WatchListener.Type.DELETED ? there.remove(uid) : there.put(uid, pod);
+        Pod before = type == WatchListener.Type.DELETED ? podsByUid.remove(uid) : podsByUid.put(uid, pod);
         if (type == WatchListener.Type.DELETED) {
-            boolean told = before != null && before.getMetadata().getDeletionTimestamp() != null;
-            lines.add((told ? "gone " : "gone untold ") + name);
+            boolean wasTerminating = before != null && before.getMetadata().getDeletionTimestamp() != null;
+            lines.add((wasTerminating ? "gone " : "gone untold ") + name);
         } else if (before == null) {
             lines.add("made " + name);
         } else if (before.getMetadata().getDeletionTimestamp() == null

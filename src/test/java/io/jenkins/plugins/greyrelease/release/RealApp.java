@@ -27,7 +27,7 @@ final class RealApp implements AutoCloseable {
     private final int replicas;
     private final String uid;
     private final PodHistory pods;
-    private final int begun;
+    private final int initialMark;
 
     /** Creates the app and waits until it is available. */
     RealApp(RealClusters real, String cluster, Deployment deployment) {
@@ -41,7 +41,7 @@ final class RealApp implements AutoCloseable {
                 .getUid();
         pods = new PodHistory(this.cluster, namespace);
         real.until("the pods of " + name + " in " + cluster, this::available);
-        begun = pods.mark();
+        initialMark = pods.mark();
     }
 
     PodHistory pods() {
@@ -50,7 +50,7 @@ final class RealApp implements AutoCloseable {
 
     /** Returns the pod events since the app first became available; see {@link PodHistory#since}. */
     List<String> podEvents() {
-        return pods.since(begun);
+        return pods.since(initialMark);
     }
 
     String cluster() {

@@ -43,28 +43,36 @@ class RealCommandTest {
     }
 
     @Test
-    void killedInTheMiddleOfTheSecondBatchAndResumedItEndsAsRehearsed() throws IOException {
+    void killedAndResumedReleaseMatchesRehearsal() throws IOException {
         List<RealApp> apps = real.names().stream().map(frontend::in).toList();
         GreyProcess run = grey(
                 "run",
-                words("--image", RealFrontend.NEW, "--batches", "1,4,5", "--max-parallel", "9", "--max-surge", "50%"));
-        untilSaid(SECOND, run);
+                arguments(
+                        "--image",
+                        RealFrontend.NEW,
+                        "--batches",
+                        "1,4,5",
+                        "--max-parallel",
+                        "9",
+                        "--max-surge",
+                        "50%"));
+        awaitOutput(SECOND, run);
         run.kill();
 
-        GreyProcess status = ended(grey("status", words()));
-        assertThat(status.code()).as(status.said()).isEqualTo(3);
-        String release = status.said().replaceFirst("(?s).*?\n  release (\\w{5}), .*", "$1");
-        real.names().forEach(cluster -> assertThat(status.said())
+        GreyProcess status = ended(grey("status", arguments()));
+        assertThat(status.exitCode()).as(status.output()).isEqualTo(3);
+        String release = status.output().replaceFirst("(?s).*?\n  release (\\w{5}), .*", "$1");
+        real.names().forEach(cluster -> assertThat(status.output())
                 .containsPattern(cluster + " +batch 2/3 +new 1/5 ready +old 9/9 ready"));
 
-        GreyProcess resume = grey("resume", words());
-        untilSaid(LAST, resume);
+        GreyProcess resume = grey("resume", arguments());
+        awaitOutput(LAST, resume);
         Map<String, Map<String, String>> before = pods(apps);
         Files.createFile(dir.resolve("go-3"));
         ended(resume);
 
-        assertThat(resume.code()).as(resume.said()).isZero();
-        assertThat(resume.said()).contains("goes on with release " + release).endsWith("released\n");
+        assertThat(resume.exitCode()).as(resume.output()).isZero();
+        assertThat(resume.output()).contains("goes on with release " + release).endsWith("released\n");
         assertThat(before.values()).allSatisfy(canary -> assertThat(canary).hasSize(PODS));
         // The pods are unchanged: same ReplicaSets, creation times and restart counts.
         assertThat(pods(apps)).isEqualTo(before);
@@ -78,21 +86,21 @@ class RealCommandTest {
                     .hasSize(PODS);
             assertThat(app.podEvents()).noneMatch(line -> line.startsWith("restarted "));
         }
-        assertThat(WriteStory.ofPrinted((run.said() + resume.said()).lines().toList(), release))
+        assertThat(WriteStory.ofPrinted((run.output() + resume.output()).lines().toList(), release))
                 .isEqualTo(rehearsed());
     }
 
-    private List<String> words(String... more) {
-        List<String> words = new ArrayList<>(List.of("--app", frontend.namespace() + "/frontend"));
-        words.addAll(List.of("--context", String.join(",", real.names())));
-        words.addAll(List.of("--kubeconfig", System.getProperty(RealClusters.KUBECONFIG)));
-        words.addAll(List.of(more));
-        return words;
+    private List<String> arguments(String... more) {
+        List<String> arguments = new ArrayList<>(List.of("--app", frontend.namespace() + "/frontend"));
+        arguments.addAll(List.of("--context", String.join(",", real.names())));
+        arguments.addAll(List.of("--kubeconfig", System.getProperty(RealClusters.KUBECONFIG)));
+        arguments.addAll(List.of(more));
+        return arguments;
     }
 
-    private GreyProcess grey(String command, List<String> words) throws IOException {
+    private GreyProcess grey(String command, List<String> arguments) throws IOException {
         List<String> all = new ArrayList<>(List.of(command));
-        all.addAll(words);
+        all.addAll(arguments);
         if (!command.equals("status")) {
             // The check delays the hand-over until the test has recorded the pods.
             all.addAll(
@@ -101,17 +109,17 @@ class RealCommandTest {
         return new GreyProcess(dir, all);
     }
 
-    private void untilSaid(String form, GreyProcess process) {
+    private void awaitOutput(String pattern, GreyProcess process) {
         for (String cluster : real.names()) {
             real.until("what is said of " + cluster + " by " + process, () -> {
-                assertThat(process.runs()).as(process::toString).isTrue();
-                return process.said().matches(form.formatted(cluster));
+                assertThat(process.isAlive()).as(process::toString).isTrue();
+                return process.output().matches(pattern.formatted(cluster));
             });
         }
     }
 
     private GreyProcess ended(GreyProcess process) {
-        real.until("the end of " + process, () -> !process.runs());
+        real.until("the end of " + process, () -> !process.isAlive());
         return process;
     }
 
@@ -125,13 +133,13 @@ class RealCommandTest {
                     .stream()
                     .filter(pod ->
                             pod.getSpec().getContainers().get(0).getImage().equals(RealFrontend.NEW))
-                    .forEach(pod -> own.put(pod.getMetadata().getUid(), told(pod)));
+                    .forEach(pod -> own.put(pod.getMetadata().getUid(), describe(pod)));
             all.put(app.cluster(), own);
         }
         return all;
     }
 
-    private static String told(Pod pod) {
+    private static String describe(Pod pod) {
         int restarts = pod.getStatus().getContainerStatuses().stream()
                 .mapToInt(ContainerStatus::getRestartCount)
                 .sum();
@@ -144,13 +152,13 @@ class RealCommandTest {
         Rig rig = frontend.rig();
         ReleaseSpec spec =
                 frontend.spec(real.names()).maxParallel(9).namespace(Rig.NS).build();
-        ControllerProcess life = new ControllerProcess();
-        Release first = rig.rollouts(life).start(spec, rig, Releases.IfBusy.REFUSE);
+        ControllerProcess process = new ControllerProcess();
+        Release first = rig.rollouts(process).start(spec, rig, Releases.IfBusy.REFUSE);
         real.names()
                 .forEach(cluster ->
                         rig.until(() -> rig.log.stream().anyMatch(line -> line.matches(SECOND.formatted(cluster)))));
-        life.die();
-        assertThat(rig.end(rig.again(spec)).outcome()).isEqualTo(Outcome.RELEASED);
+        process.die();
+        assertThat(rig.end(rig.rerun(spec)).outcome()).isEqualTo(Outcome.RELEASED);
         return WriteStory.ofEvents(rig.log, first.id());
     }
 }

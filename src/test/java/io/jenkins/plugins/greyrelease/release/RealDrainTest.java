@@ -82,7 +82,7 @@ class RealDrainTest {
     }
 
     @Test
-    void nodesAreDrainedBesideAReleaseAndAnothersCordonStays() {
+    void drainRunsDuringReleaseAndKeepsForeignCordon() {
         RealApp app = frontend.in(name);
         List<String> nodes = pods().stream()
                 .map(pod -> pod.getSpec().getNodeName())
@@ -102,14 +102,14 @@ class RealDrainTest {
             CompletableFuture<MaintenanceResult> result = drain(List.of(drained.get(0), drained.get(1), foreign));
             real.until(
                     "the end of both", () -> result.isDone() && release.result().isDone(), Duration.ofMinutes(10));
-            String told = String.join("\n", lines) + "\n" + result.join();
-            assertThat(result.join().outcome()).as(told).isEqualTo(MaintenanceResult.Outcome.DONE);
-            assertThat(result.join().evicted()).as(told).isPositive();
+            String details = String.join("\n", lines) + "\n" + result.join();
+            assertThat(result.join().outcome()).as(details).isEqualTo(MaintenanceResult.Outcome.DONE);
+            assertThat(result.join().evicted()).as(details).isPositive();
             assertThat(result.join().skipped()).containsExactly(foreign);
             assertThat(podsLeft).hasSize(2).containsOnly(0L);
             assertThat(release.result().join().outcome()).isEqualTo(ReleaseResult.Outcome.RELEASED);
             app.assertEndedOn(RealFrontend.NEW);
-            assertThat(nodes()).noneMatch(node -> NodeLabels.on(node).isPresent());
+            assertThat(nodes()).noneMatch(node -> NodeLabels.read(node).isPresent());
             assertThat(nodes().stream().filter(RealDrainTest::cordoned).map(node -> node.getMetadata()
                             .getName()))
                     .containsExactly(foreign);

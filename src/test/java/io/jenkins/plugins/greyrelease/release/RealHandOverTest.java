@@ -75,7 +75,7 @@ class RealHandOverTest {
 
     @Test
     void noPodIsTouchedWhereTheEngineIsKilledAtARandomWrite() {
-        int writes = writesOfOne();
+        int writes = writesPerRelease();
         rounds("the engine killed at one of " + writes + " writes", (app, release) -> {
             Moment moment = random.nextBoolean() ? Moment.BEFORE : Moment.AFTER;
             ControllerProcess first = new ControllerProcess();
@@ -90,23 +90,23 @@ class RealHandOverTest {
 
     @Test
     void noPodIsTouchedWhereTheControllerManagerIsKilledAtARandomWrite() {
-        int writes = writesOfOne();
+        int writes = writesPerRelease();
         rounds("the controller-manager killed at one of " + writes + " writes", (app, release) -> {
             int at = 1 + random.nextInt(writes);
-            Duration away = Duration.ofMillis(random.nextInt(3000));
+            Duration downtime = Duration.ofMillis(random.nextInt(3000));
             ControllerProcess process = new ControllerProcess();
             Release begun = release.start(process);
             real.until(
                     "that write", () -> writes(process) >= at || begun.result().isDone());
             testbed.kill(app.cluster(), Testbed.CONTROLLERS);
-            real.pass(away);
+            real.pass(downtime);
             testbed.start(app.cluster(), Testbed.CONTROLLERS);
             return begun;
         });
     }
 
     @Test
-    void noPodIsTouchedWhereTheControllerManagerStandsStillAtRandom() {
+    void noPodIsTouchedWhenTheControllerManagerIsSuspendedAtRandom() {
         rounds("the controller-manager stopped and continued at random", (app, release) -> {
             Release begun = release.start(new ControllerProcess());
             while (!begun.result().isDone()) {
@@ -130,36 +130,38 @@ class RealHandOverTest {
         Release in(RealApp app, Starting release);
     }
 
-    private void rounds(String what, Trouble trouble) {
+    private void rounds(String description, Trouble disruption) {
         for (int round = 1; round <= rounds; round++) {
             RealApp app = apps.get(round % apps.size());
             String image = image(1 + random.nextInt(4));
             if (app.podsOn(image).isEmpty()) {
-                release(what + ", seed " + seed + ", round " + round, app, image, trouble);
+                release(description + ", seed " + seed + ", round " + round, app, image, disruption);
             } else {
                 // The image is already running, so release the initial image instead.
-                release(what + ", seed " + seed + ", round " + round, app, image(0), trouble);
+                release(description + ", seed " + seed + ", round " + round, app, image(0), disruption);
             }
         }
         System.out.printf(
                 "hand-over on %s: %d releases with %s, seed %d: no pod touched in a hand-over;"
                         + " %d pods made or deleted beyond need in batches%n",
-                real.version(real.names().get(0)), rounds, what, seed, eventsElsewhere);
+                real.version(real.names().get(0)), rounds, description, seed, eventsElsewhere);
     }
 
-    private void release(String what, RealApp app, String image, Trouble trouble) {
+    private void release(String description, RealApp app, String image, Trouble disruption) {
         lines.clear();
         Hooks hooks = new Hooks(app.pods());
         int begun = app.pods().mark();
-        Release release = trouble.in(app, process -> start(process, app.cluster(), image, hooks));
-        real.until(what, release.result()::isDone, Duration.ofMinutes(5));
-        assertThat(release.result().join().outcome()).as(() -> what + said()).isEqualTo(Outcome.RELEASED);
+        Release release = disruption.in(app, process -> start(process, app.cluster(), image, hooks));
+        real.until(description, release.result()::isDone, Duration.ofMinutes(5));
+        assertThat(release.result().join().outcome())
+                .as(() -> description + eventLog())
+                .isEqualTo(Outcome.RELEASED);
         app.assertEndedOn(image);
         assertThat(hooks.handOver)
-                .as(() -> what + ": was there a hand-over?" + said())
+                .as(() -> description + ": was there a hand-over?" + eventLog())
                 .isNotNegative();
         assertThat(app.pods().since(hooks.handOver))
-                .as(() -> what + ": what the hand-over did to pods" + said())
+                .as(() -> description + ": what the hand-over did to pods" + eventLog())
                 .filteredOn(line -> !line.startsWith("gone cart"))
                 .isEmpty();
         List<String> all = app.pods().since(begun);
@@ -171,7 +173,7 @@ class RealHandOverTest {
         Fleet reached = new Fleet(fleet.members().stream()
                 .map(member -> new FleetMember(member.spec(), process.cluster(member.cluster())))
                 .toList());
-        ReleaseEngine rollouts = new ReleaseEngine(
+        ReleaseEngine engine = new ReleaseEngine(
                 () -> reached,
                 process.scheduler(new Paced(real.scheduler(), PACE)),
                 new RandomIds(),
@@ -182,18 +184,18 @@ class RealHandOverTest {
                 .clusters(cluster)
                 .batches(Rig.pods(1), Rig.rest())
                 .build();
-        return rollouts.start(spec, hooks, Releases.IfBusy.REFUSE);
+        return engine.start(spec, hooks, Releases.IfBusy.REFUSE);
     }
 
     /** Runs an undisturbed release in every cluster, and returns the highest write count. */
-    private int writesOfOne() {
-        int most = 0;
+    private int writesPerRelease() {
+        int maxWrites = 0;
         for (RealApp app : apps) {
             ControllerProcess process = new ControllerProcess();
             release("no trouble", app, image(5), (there, release) -> release.start(process));
-            most = Math.max(most, writes(process));
+            maxWrites = Math.max(maxWrites, writes(process));
         }
-        return most;
+        return maxWrites;
     }
 
     private static int writes(ControllerProcess process) {
@@ -204,7 +206,7 @@ class RealHandOverTest {
         return "registry.example/cart:v" + version;
     }
 
-    private String said() {
+    private String eventLog() {
         return "\n" + String.join("\n", lines);
     }
 

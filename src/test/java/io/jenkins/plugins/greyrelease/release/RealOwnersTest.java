@@ -66,9 +66,9 @@ class RealOwnersTest {
     }
 
     private void release() {
-        ReleaseEngine rollouts =
+        ReleaseEngine engine =
                 new ReleaseEngine(() -> real.client().fleet(), real.scheduler(), new RandomIds(), "real-owners-test");
-        Release release = rollouts.start(
+        Release release = engine.start(
                 Specs.of("cart").namespace(namespace).clusters(cluster).build(),
                 SimpleHooks.YES,
                 Releases.IfBusy.REFUSE);

@@ -36,10 +36,10 @@ import org.junit.jupiter.api.Test;
  */
 @OnRealClusters
 class RealRebootTest {
-    private static final int MOST = 2;
-    private static final Duration EACH = Duration.ofMillis(500);
+    private static final int MAX_DOWN = 2;
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
     /** How long a node is down. Set {@code -Dgrey.away=60} for a minute. */
-    private static final Duration AWAY = Duration.ofSeconds(Integer.getInteger("grey.away", 10));
+    private static final Duration DOWNTIME = Duration.ofSeconds(Integer.getInteger("grey.away", 10));
 
     private final RealClusters real = new RealClusters();
     private final RealFrontend frontend = new RealFrontend(real, "reboot");
@@ -77,7 +77,7 @@ class RealRebootTest {
     }
 
     /** Updates the node status as a kubelet does when its machine goes down or has restarted. */
-    private void say(String node, boolean ready) {
+    private void setReady(String node, boolean ready) {
         String boot = new RandomIds().next(12);
         machines.nodes().withName(node).editStatus(seen -> {
             seen.getStatus().getConditions().stream()
@@ -92,8 +92,8 @@ class RealRebootTest {
 
     private void reboot(String node) {
         real.scheduler().after(Duration.ofSeconds(3), () -> {
-            say(node, false);
-            real.scheduler().after(AWAY, () -> say(node, true));
+            setReady(node, false);
+            real.scheduler().after(DOWNTIME, () -> setReady(node, true));
         });
     }
 
@@ -102,21 +102,21 @@ class RealRebootTest {
         cluster.list(Kind.NODE, null, null).thenAccept(seen -> {
             down.add(seen.items().stream().filter(node -> !ready(node)).count());
             if (!maintenance.isDone()) {
-                real.scheduler().after(EACH, () -> watch(maintenance));
+                real.scheduler().after(POLL_INTERVAL, () -> watch(maintenance));
             }
         });
     }
 
     @Test
-    void neverMoreNodesAreDownThanWasSaid() {
+    void nodesDownNeverExceedTheLimit() {
         List<String> all =
                 nodes().stream().map(node -> node.getMetadata().getName()).toList();
         // The testbed's nodes have no boot ID, and a node without one is watched for longer.
-        all.forEach(node -> say(node, true));
+        all.forEach(node -> setReady(node, true));
         MaintenanceSpec spec = new MaintenanceSpec(
                 name,
                 all,
-                MOST,
+                MAX_DOWN,
                 Duration.ofMinutes(5),
                 new EvictionTerms(true, false, Optional.empty(), Selector.EVERYTHING, Optional.empty()),
                 Duration.ofMinutes(5),
@@ -128,17 +128,17 @@ class RealRebootTest {
         real.until(
                 "all nodes to be rebooted",
                 result::isDone,
-                Duration.ofMinutes(5).plus(AWAY.multipliedBy(all.size())));
-        String told = String.join("\n", log) + "\n" + result.join();
-        assertThat(result.join().outcome()).as(told).isEqualTo(MaintenanceResult.Outcome.DONE);
+                Duration.ofMinutes(5).plus(DOWNTIME.multipliedBy(all.size())));
+        String details = String.join("\n", log) + "\n" + result.join();
+        assertThat(result.join().outcome()).as(details).isEqualTo(MaintenanceResult.Outcome.DONE);
         assertThat(result.join().rounds().stream().mapToInt(List::size).sum())
-                .as(told)
+                .as(details)
                 .isEqualTo(all.size());
-        assertThat(down).as(told).contains((long) MOST).allMatch(each -> each <= MOST);
+        assertThat(down).as(details).contains((long) MAX_DOWN).allMatch(each -> each <= MAX_DOWN);
         assertThat(nodes())
                 .allMatch(RealRebootTest::ready)
                 .noneMatch(node -> Boolean.TRUE.equals(node.getSpec().getUnschedulable()));
-        System.out.printf("%d nodes, %d looks, at most %d down%n", all.size(), down.size(), MOST);
+        System.out.printf("%d nodes, %d looks, at most %d down%n", all.size(), down.size(), MAX_DOWN);
     }
 
     /** A block that returns at once, as {@code ssh NODE sudo reboot} does. */

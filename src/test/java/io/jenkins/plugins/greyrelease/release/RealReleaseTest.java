@@ -37,7 +37,7 @@ class RealReleaseTest {
     }
 
     @Test
-    void theBoutiquesFrontendKeepsItsDeploymentsAndItsHandOverRestartsNoPodAsRehearsed() {
+    void releaseKeepsDeploymentsRestartsNoPodAndMatchesRehearsal() {
         real.names().forEach(this::frontend);
         Release release = start(spec());
 
@@ -59,7 +59,7 @@ class RealReleaseTest {
     }
 
     @Test
-    void aCheckThatRejectsTheSecondBatchTakesEverythingBack() {
+    void rejectedSecondBatchRollsBack() {
         RealApp app = frontend(real.names().get(0));
         Set<String> before = app.podsOn(RealFrontend.OLD);
         hooks.rejected = 2;
@@ -82,8 +82,8 @@ class RealReleaseTest {
 
     private Release start(Specs spec) {
         Fleet fleet = real.client().fleet();
-        ReleaseEngine rollouts = new ReleaseEngine(() -> fleet, real.scheduler(), new RandomIds(), "real-release-test");
-        return rollouts.start(spec.build(), hooks, Releases.IfBusy.REFUSE);
+        ReleaseEngine engine = new ReleaseEngine(() -> fleet, real.scheduler(), new RandomIds(), "real-release-test");
+        return engine.start(spec.build(), hooks, Releases.IfBusy.REFUSE);
     }
 
     private void end(Release release, Outcome outcome) {

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 /** Tests a user who has only the permissions in {@code examples/rbac}, against a real API server with RBAC. */
 @OnRealClusters
 class RealRightsTest {
-    private static final Path RIGHTS = Path.of("examples/rbac/release.yaml");
+    private static final Path ROLE_FILE = Path.of("examples/rbac/release.yaml");
     private static final Kind<ClusterRole> CLUSTER_ROLE =
             new Kind<>(ClusterRole.class, "rbac.authorization.k8s.io", "v1", "ClusterRole", "clusterroles", false);
     private static final Kind<RoleBinding> ROLE_BINDING =
@@ -57,21 +57,21 @@ class RealRightsTest {
     }
 
     @Test
-    void whoHasNoRightsIsRefusedBeforeAnythingIsChanged() {
+    void userWithoutPermissionsIsRejectedBeforeAnyChange() {
         try (RealApp app = app()) {
-            assertThat(release("v2")).as(this::said).isNotEqualTo(Outcome.RELEASED);
+            assertThat(release("v2")).as(this::eventLog).isNotEqualTo(Outcome.RELEASED);
             app.assertEndedOn("registry.example/cart:v1");
             assertThat(app.podEvents()).isEmpty();
         }
     }
 
     @Test
-    void theRightsOfTheExampleAreEnoughForAReleaseAndForTheWayBack() throws IOException {
+    void exampleRoleAllowsReleasingNewAndPreviousVersion() throws IOException {
         bind();
         try (RealApp app = app()) {
-            assertThat(release("v2")).as(this::said).isEqualTo(Outcome.RELEASED);
+            assertThat(release("v2")).as(this::eventLog).isEqualTo(Outcome.RELEASED);
             app.assertEndedOn("registry.example/cart:v2");
-            assertThat(release("v1")).as(this::said).isEqualTo(Outcome.RELEASED);
+            assertThat(release("v1")).as(this::eventLog).isEqualTo(Outcome.RELEASED);
             app.assertEndedOn("registry.example/cart:v1");
         } finally {
             answer(cluster.delete(CLUSTER_ROLE, null, namespace, DeleteOptions.BACKGROUND));
@@ -80,7 +80,7 @@ class RealRightsTest {
 
     /** Creates the example role under a test-specific name, and binds it to the testbed's user in this namespace. */
     private void bind() throws IOException {
-        ClusterRole role = Serialization.unmarshal(Files.readString(RIGHTS), ClusterRole.class);
+        ClusterRole role = Serialization.unmarshal(Files.readString(ROLE_FILE), ClusterRole.class);
         answer(cluster.create(
                 CLUSTER_ROLE,
                 new ClusterRoleBuilder(role)
@@ -114,19 +114,19 @@ class RealRightsTest {
 
     private Outcome release(String version) {
         Fleet fleet = real.client("-grey").fleet();
-        ReleaseEngine rollouts = new ReleaseEngine(() -> fleet, real.scheduler(), new RandomIds(), "real-rights-test");
+        ReleaseEngine engine = new ReleaseEngine(() -> fleet, real.scheduler(), new RandomIds(), "real-rights-test");
         ReleaseSpec spec = Specs.of("cart")
                 .namespace(namespace)
                 .image("registry.example/cart:" + version)
                 .clusters(name)
                 .batches(Rig.pods(1), Rig.rest())
                 .build();
-        Release release = rollouts.start(spec, new Hooks(), Releases.IfBusy.REFUSE);
+        Release release = engine.start(spec, new Hooks(), Releases.IfBusy.REFUSE);
         real.until("the end of the release", release.result()::isDone, Duration.ofMinutes(3));
         return release.result().join().outcome();
     }
 
-    private String said() {
+    private String eventLog() {
         return String.join("\n", lines);
     }
 

@@ -57,16 +57,16 @@ class RealWayBackTest implements ReleaseHooks {
     }
 
     @Test
-    void theOthersGoBackWhileTheLastClusterIsAwayAndItFollows() {
+    void reachableClustersRollBackFirstAndUnreachableOneFollows() {
         List<RealApp> apps = real.names().stream().map(frontend::in).toList();
         Release release = new ReleaseEngine(
                         () -> real.client().fleet(), real.scheduler(), new RandomIds(), "real-way-back-test")
                 .start(frontend.spec(real.names()).build(), this, Releases.IfBusy.REFUSE);
-        said("BATCH_REACHED " + last);
+        awaitEvent("BATCH_REACHED " + last);
         Testbed testbed = real.testbed().orElseThrow();
         testbed.halt(last, Testbed.API_SERVER);
         try {
-            said("UNREACHABLE " + last);
+            awaitEvent("UNREACHABLE " + last);
             Watched watched = new Watched(real.cluster(first), frontend.namespace());
             ReleasesUnderWay now = RealClusters.answer(
                     ReleasesUnderWay.find(real.client().fleet(), frontend.namespace(), "frontend", real.scheduler()));
@@ -78,7 +78,7 @@ class RealWayBackTest implements ReleaseHooks {
                             new RemoteCommand.Wish(Release.Command.ROLL_BACK_NOW, "ann", List.of()),
                             real.scheduler(),
                             new RandomIds())
-                    .ask());
+                    .send());
             apps.stream()
                     .filter(app -> !app.cluster().equals(last))
                     .forEach(app -> real.until(
@@ -98,8 +98,8 @@ class RealWayBackTest implements ReleaseHooks {
         apps.forEach(app -> app.assertEndedOn(RealFrontend.OLD));
     }
 
-    private void said(String words) {
-        real.until(words, () -> lines.stream().anyMatch(line -> line.contains(words)), Duration.ofMinutes(10));
+    private void awaitEvent(String text) {
+        real.until(text, () -> lines.stream().anyMatch(line -> line.contains(text)), Duration.ofMinutes(10));
     }
 
     /** Records when a watch sees the command label and the lock appear in a cluster. */

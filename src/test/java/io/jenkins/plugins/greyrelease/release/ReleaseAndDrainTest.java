@@ -28,18 +28,22 @@ import org.junit.jupiter.api.Test;
 class ReleaseAndDrainTest {
     private static final List<String> NODES = List.of("gd9-node-1", "gd9-node-2");
 
-    private static Maintenance drain(Rig rig, ControllerProcess life) {
+    private static Maintenance drain(Rig rig, ControllerProcess process) {
         MaintenanceSpec spec = new MaintenanceSpec(
                 "gd9",
                 NODES,
                 2,
                 Duration.ofMinutes(50),
-                EvictionTerms.USUAL,
+                EvictionTerms.DEFAULT,
                 Duration.ofMinutes(30),
                 Optional.empty(),
                 false);
         return new Maintenance(
-                spec, life.cluster(rig.ports.get("gd9")), life.scheduler(rig.time), rig.ids(), new MaintenanceHooks() {
+                spec,
+                process.cluster(rig.ports.get("gd9")),
+                process.scheduler(rig.time),
+                rig.ids(),
+                new MaintenanceHooks() {
                     @Override
                     public CompletableFuture<ReleaseHooks.Verdict> work(List<String> nodes, int round, int rounds) {
                         return CompletableFuture.completedFuture(new ReleaseHooks.Verdict.Passed());
@@ -64,7 +68,7 @@ class ReleaseAndDrainTest {
         Rig rig = rig(3, 10, "1");
         Release release = rig.start(
                 rig.specs("cart", Rig.pods(4), Rig.rest()).maxUnavailable("1").build());
-        rig.untilSaid("(batch 1)");
+        rig.untilLogged("(batch 1)");
         CompletableFuture<MaintenanceResult> drained =
                 drain(rig, new ControllerProcess()).start();
         assertThat(rig.end(release).outcome()).isEqualTo(ReleaseResult.Outcome.RELEASED);
@@ -76,7 +80,7 @@ class ReleaseAndDrainTest {
     }
 
     @Property(tries = 12)
-    void neitherTakesWhatTheOtherHasTakenWhoeverDiesWhen(@ForAll long seed) {
+    void sharedBudgetHoldsWhenDrainCrashesAtAnyWrite(@ForAll long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         String maxUnavailable = String.valueOf(random.nextInt(3));
         int replicas = 4 + random.nextInt(5);
@@ -86,13 +90,13 @@ class ReleaseAndDrainTest {
                 .build();
         Release release = rig.start(spec);
         rig.time.advance(Duration.ofMillis(random.nextInt(20_000)));
-        ControllerProcess life = new ControllerProcess();
-        life.dieAt(
+        ControllerProcess process = new ControllerProcess();
+        process.dieAt(
                 Fault.WRITES,
                 1 + random.nextInt(12),
                 random.nextBoolean() ? ControllerProcess.Moment.BEFORE : ControllerProcess.Moment.AFTER);
-        CompletableFuture<MaintenanceResult> first = drain(rig, life).start();
-        rig.until(() -> first.isDone() || !life.alive());
+        CompletableFuture<MaintenanceResult> first = drain(rig, process).start();
+        rig.until(() -> first.isDone() || !process.alive());
         if (!first.isDone() || !first.join().outcome().equals(MaintenanceResult.Outcome.DONE)) {
             if (random.nextBoolean()) {
                 rig.time.advance(Duration.ofMillis(random.nextInt(5_000)));
@@ -109,32 +113,32 @@ class ReleaseAndDrainTest {
 
     /** The canary Deployment is gone, and stable has not adopted its ReplicaSet yet. */
     @Test
-    void podsBetweenTwoOwnersAreNotTaken() {
-        neitherTakesWhatTheOtherHasTakenWhoeverDiesWhen(1566);
+    void podsAreNotEvictedDuringOwnershipTransfer() {
+        sharedBudgetHoldsWhenDrainCrashesAtAnyWrite(1566);
     }
 
     /** The drain observed a new pod before it was ready. */
     @Test
-    void aPodThatGetsReadyJustNowIsNotTakenWithoutAClaim() {
-        neitherTakesWhatTheOtherHasTakenWhoeverDiesWhen(-1799);
+    void newlyReadyPodIsNotEvictedWithoutReservation() {
+        sharedBudgetHoldsWhenDrainCrashesAtAnyWrite(-1799);
     }
 
     @Test
-    void aClaimThatNobodyMovesIsTakenOffByTheReleaseAfterAWhile() {
+    void releaseRemovesStaleReservation() {
         Rig rig = rig(5, 4, "0");
         Deployment stable = rig.stable("gd9", "cart");
         rig.servers.get("gd9").update(Rig.OWNER, Kind.DEPLOYMENT, new DrainReservation(2, "m1234").put(stable));
         ReleaseSpec spec = rig.specs("cart", Rig.pods(1), Rig.rest()).build();
-        Duration begun = rig.time.elapsed();
+        Duration startedAt = rig.time.elapsed();
         Release release = rig.start(spec);
         assertThat(rig.end(release).outcome()).isEqualTo(ReleaseResult.Outcome.RELEASED);
-        assertThat(rig.time.elapsed().minus(begun)).isGreaterThan(DrainReservation.STALE);
-        assertThat(rig.said("maintenance m1234")).as(rig::tail).isTrue();
+        assertThat(rig.time.elapsed().minus(startedAt)).isGreaterThan(DrainReservation.STALE_AFTER);
+        assertThat(rig.hasLogged("maintenance m1234")).as(rig::tail).isTrue();
         rig.assertClean("gd9", "cart", "cart:v2", 4);
     }
 
     @Test
-    void countsWhatBothSidesHaveLessWhatTheReleaseMustKeep() {
+    void evictablePodsExcludeReservationsOfOtherDrains() {
         Rig rig = rig(9, 10, "1");
         CompletableFuture<EvictablePods.Sides> read =
                 EvictablePodsReader.of(rig.ports.get("gd9"), Rig.NS, "cart").thenApply(found -> found.orElseThrow());

@@ -26,12 +26,12 @@ import org.junit.jupiter.api.Test;
  */
 class ReleaseImagesTest {
     private static final SampleImage V2 = SampleImage.of("cart 2", 10);
-    private static final String ASKED = "test.example/shop/cart:2@" + V2.digest();
+    private static final String REQUESTED = "test.example/shop/cart:2@" + V2.digest();
     private static final String IN_GD9 = "gd9.example/shop/cart:2@" + V2.digest();
     private static final String IN_SH2 = "sh2.example:8443/shop/cart:2@" + V2.digest();
 
     private final Rig rig = new Rig(61, "gd9-a", "sh2-a", "lab");
-    private final SimulatedRegistries stand = new SimulatedRegistries(
+    private final SimulatedRegistries simulatedRegistries = new SimulatedRegistries(
             List.of(
                     registry("test", "", "https://test.example"),
                     registry("gd9", "gd9", "https://gd9.example"),
@@ -40,9 +40,10 @@ class ReleaseImagesTest {
             rig.ids());
 
     ReleaseImagesTest() {
-        rig.registries = stand.registries();
+        rig.registries = simulatedRegistries.registries();
         rig.app("cart", 2).settled();
-        List.of("test", "gd9", "sh2").forEach(name -> stand.named(name).put("shop/cart", "2", V2));
+        List.of("test", "gd9", "sh2")
+                .forEach(name -> simulatedRegistries.named(name).put("shop/cart", "2", V2));
     }
 
     private static RegistrySpec registry(String name, String idc, String url) {
@@ -50,7 +51,7 @@ class ReleaseImagesTest {
     }
 
     private ReleaseSpec spec() {
-        return rig.specs("cart", Rig.pods(1), Rig.rest()).image(ASKED).build();
+        return rig.specs("cart", Rig.pods(1), Rig.rest()).image(REQUESTED).build();
     }
 
     private void releaseAll() {
@@ -62,41 +63,41 @@ class ReleaseImagesTest {
         releaseAll();
         rig.assertClean("gd9-a", "cart", IN_GD9, 2);
         rig.assertClean("sh2-a", "cart", IN_SH2, 2);
-        rig.assertClean("lab", "cart", ASKED, 2);
-        assertThat(rig.said("gd9-a: image " + IN_GD9)).as(rig::tail).isTrue();
-        assertThat(rig.said("CLUSTER_STARTED sh2-a its turn: 2 pods, image " + IN_SH2))
+        rig.assertClean("lab", "cart", REQUESTED, 2);
+        assertThat(rig.hasLogged("gd9-a: image " + IN_GD9)).as(rig::tail).isTrue();
+        assertThat(rig.hasLogged("CLUSTER_STARTED sh2-a its turn: 2 pods, image " + IN_SH2))
                 .isTrue();
-        assertThat(rig.checks).allMatch(batch -> batch.image().equals(ASKED));
+        assertThat(rig.checks).allMatch(batch -> batch.image().equals(REQUESTED));
     }
 
     @Test
-    void aProcessThatDiesInTheMiddleGoesOnWithTheSameImages() {
-        ControllerProcess life = new ControllerProcess();
+    void resumedReleaseUsesTheSameImages() {
+        ControllerProcess process = new ControllerProcess();
         rig.judge = batch -> new CompletableFuture<>();
-        rig.rollouts(life).start(spec(), rig, Releases.IfBusy.REFUSE);
+        rig.rollouts(process).start(spec(), rig, Releases.IfBusy.REFUSE);
         rig.until(() -> !rig.checks.isEmpty());
-        life.die();
+        process.die();
         rig.judge = batch -> CompletableFuture.completedFuture(new Verdict.Passed());
-        assertThat(rig.end(rig.again(spec())).outcome()).as(rig::tail).isEqualTo(Outcome.RELEASED);
+        assertThat(rig.end(rig.rerun(spec())).outcome()).as(rig::tail).isEqualTo(Outcome.RELEASED);
         rig.assertClean("gd9-a", "cart", IN_GD9, 2);
-        rig.assertClean("lab", "cart", ASKED, 2);
+        rig.assertClean("lab", "cart", REQUESTED, 2);
     }
 
     @Test
-    void aNewerReleaseTakesBackWhatHadEndedInAnotherDataCentre() {
+    void supersedingRollsBackFinishedClusterInAnotherDataCentre() {
         rig.judge = batch -> batch.places().get(0).cluster().equals("sh2-a")
                 ? new CompletableFuture<>()
                 : CompletableFuture.completedFuture(new Verdict.Passed());
-        ControllerProcess life = new ControllerProcess();
-        rig.rollouts(life).start(spec(), rig, Releases.IfBusy.REFUSE);
+        ControllerProcess process = new ControllerProcess();
+        rig.rollouts(process).start(spec(), rig, Releases.IfBusy.REFUSE);
         rig.until(() -> rig.checks.size() == 3);
-        life.die();
+        process.die();
         assertThat(rig.stable("gd9-a", "cart").getMetadata().getLabels()).doesNotContainKey(ReleaseLabels.RELEASE);
         rig.judge = batch -> CompletableFuture.completedFuture(new Verdict.Passed());
-        rig.invariants.began("cart");
+        rig.invariants.releaseStarted("cart");
         ReleaseSpec newer =
                 rig.specs("cart", Rig.rest()).image("elsewhere.example/cart:3").build();
-        ReleaseResult end = rig.end(rig.rollouts().start(newer, rig, Releases.IfBusy.SUPERSEDE));
+        ReleaseResult end = rig.end(rig.newEngine().start(newer, rig, Releases.IfBusy.SUPERSEDE));
         assertThat(end.outcome()).as(rig::tail).isEqualTo(Outcome.RELEASED);
         assertThat(rig.log).anyMatch(line -> line.contains(" gd9-a ") && line.contains("runs the old version again"));
     }
@@ -104,7 +105,7 @@ class ReleaseImagesTest {
     @Test
     @Scenario("the digest is missing in one data centre's registry")
     void aDigestThatOneRegistryLacksIsRefusedBeforeAnythingIsChangedAnywhere() {
-        stand.named("sh2").remove("shop/cart", "2");
+        simulatedRegistries.named("sh2").remove("shop/cart", "2");
         String before = everything();
         ReleaseResult end = rig.end(rig.start(spec()));
         assertThat(end.outcome()).isEqualTo(Outcome.REFUSED);
@@ -113,13 +114,13 @@ class ReleaseImagesTest {
                         + ", so no pod could start with it; bring it there (harborSync with to: 'sh2')");
         assertThat(everything()).isEqualTo(before);
         // Simulate harborSync with to: 'sh2'.
-        stand.named("sh2").put("shop/cart", "2", V2);
+        simulatedRegistries.named("sh2").put("shop/cart", "2", V2);
         releaseAll();
     }
 
     @Test
-    void aRegistryThatCannotBeReachedIsARefusalThatSaysSo() {
-        stand.named("gd9").faults().down(true);
+    void unreachableRegistryRejectsRelease() {
+        simulatedRegistries.named("gd9").faults().down(true);
         String before = everything();
         ReleaseResult end = rig.end(rig.start(spec()));
         assertThat(end.outcome()).isEqualTo(Outcome.REFUSED);
@@ -131,15 +132,15 @@ class ReleaseImagesTest {
     }
 
     @Test
-    void whatIsUnderWayWaitsUntilTheAddressOfItsRegistryIsMended() {
-        ControllerProcess life = new ControllerProcess();
+    void resumedReleaseWaitsUntilRegistryUrlIsFixed() {
+        ControllerProcess process = new ControllerProcess();
         rig.judge = batch -> new CompletableFuture<>();
-        rig.rollouts(life).start(spec(), rig, Releases.IfBusy.REFUSE);
+        rig.rollouts(process).start(spec(), rig, Releases.IfBusy.REFUSE);
         rig.until(() -> !rig.checks.isEmpty());
-        life.die();
+        process.die();
         rig.judge = batch -> CompletableFuture.completedFuture(new Verdict.Passed());
         Registries right = rig.registries;
-        RegistrySpec wrong = FleetReader.kept(
+        RegistrySpec wrong = FleetReader.readLeniently(
                         Map.of("registries", List.of(Map.of("name", "gd9", "idc", "gd9", "url", "to be done"))))
                 .spec()
                 .registries()
@@ -151,8 +152,9 @@ class ReleaseImagesTest {
                                 : each)
                         .toList(),
                 host -> Optional.empty());
-        Release again = rig.again(spec());
-        rig.until(() -> rig.said("registry gd9 of its data centre is configured wrongly: url: 'to be done' is no"));
+        Release again = rig.rerun(spec());
+        rig.until(
+                () -> rig.hasLogged("registry gd9 of its data centre is configured wrongly: url: 'to be done' is no"));
         rig.registries = right;
         assertThat(rig.end(again).outcome()).as(rig::tail).isEqualTo(Outcome.RELEASED);
         rig.assertClean("gd9-a", "cart", IN_GD9, 2);
@@ -160,32 +162,32 @@ class ReleaseImagesTest {
 
     @Test
     void aClusterThatComesLaterWaitsUntilItsRegistryHasTheDigest() {
-        ControllerProcess life = new ControllerProcess();
+        ControllerProcess process = new ControllerProcess();
         rig.judge = batch -> new CompletableFuture<>();
-        rig.rollouts(life).start(spec(), rig, Releases.IfBusy.REFUSE);
+        rig.rollouts(process).start(spec(), rig, Releases.IfBusy.REFUSE);
         rig.until(() -> !rig.checks.isEmpty());
-        life.die();
-        stand.named("sh2").remove("shop/cart", "2");
+        process.die();
+        simulatedRegistries.named("sh2").remove("shop/cart", "2");
         rig.judge = batch -> CompletableFuture.completedFuture(new Verdict.Passed());
-        Release again = rig.again(spec());
-        rig.untilSaid("registry sh2 of data centre sh2 does not have " + IN_SH2);
+        Release again = rig.rerun(spec());
+        rig.untilLogged("registry sh2 of data centre sh2 does not have " + IN_SH2);
         assertThat(again.result()).isNotDone();
-        stand.named("sh2").put("shop/cart", "2", V2);
+        simulatedRegistries.named("sh2").put("shop/cart", "2", V2);
         assertThat(rig.end(again).outcome()).as(rig::tail).isEqualTo(Outcome.RELEASED);
         rig.assertClean("sh2-a", "cart", IN_SH2, 2);
     }
 
     @Test
-    void aRollbackNamesTheRegistryThatHasTheOldDigestNoLonger() {
+    void rollbackReportsRegistryThatLacksOldDigest() {
         releaseTwice();
-        stand.named("gd9").remove("shop/cart", "2");
+        simulatedRegistries.named("gd9").remove("shop/cart", "2");
         ReleaseResult refused =
                 rig.end(rig.start(rig.specs("cart", Rig.rest()).earlier().build()));
         assertThat(refused.outcome()).isEqualTo(Outcome.REFUSED);
         assertThat(refused.reason())
                 .startsWith("cluster gd9-a: registry gd9 of data centre gd9 does not have " + IN_GD9);
-        stand.named("gd9").put("shop/cart", "2", V2);
-        rig.invariants.began("cart");
+        simulatedRegistries.named("gd9").put("shop/cart", "2", V2);
+        rig.invariants.releaseStarted("cart");
         ReleaseSpec back = rig.specs("cart", Rig.rest()).earlier(V2.digest()).build();
         assertThat(rig.end(rig.start(back)).outcome()).as(rig::tail).isEqualTo(Outcome.RELEASED);
         rig.assertClean("gd9-a", "cart", IN_GD9, 2);
@@ -196,25 +198,26 @@ class ReleaseImagesTest {
     private void releaseTwice() {
         releaseAll();
         SampleImage v3 = SampleImage.of("cart 3", 10);
-        List.of("test", "gd9", "sh2").forEach(name -> stand.named(name).put("shop/cart", "3", v3));
-        rig.invariants.began("cart");
+        List.of("test", "gd9", "sh2")
+                .forEach(name -> simulatedRegistries.named(name).put("shop/cart", "3", v3));
+        rig.invariants.releaseStarted("cart");
         ReleaseSpec next = rig.specs("cart", Rig.rest())
                 .image("test.example/shop/cart:3@" + v3.digest())
                 .build();
         assertThat(rig.end(rig.start(next)).outcome()).as(rig::tail).isEqualTo(Outcome.RELEASED);
-        rig.invariants.began("cart");
+        rig.invariants.releaseStarted("cart");
     }
 
     @Test
     @Scenario("a rollback while a registry is down")
     void aRollbackIsNotHeldUpByARegistryThatIsDown() {
         releaseTwice();
-        stand.named("gd9").faults().down(true);
-        Duration begun = rig.time.elapsed();
+        simulatedRegistries.named("gd9").faults().down(true);
+        Duration startedAt = rig.time.elapsed();
         Release back = rig.start(rig.specs("cart", Rig.rest()).earlier().build());
-        rig.untilSaid("WARNING gd9-a whether registry gd9 of data centre gd9 has shop/cart " + V2.digest()
+        rig.untilLogged("WARNING gd9-a whether registry gd9 of data centre gd9 has shop/cart " + V2.digest()
                 + " could not be found out: ");
-        assertThat(rig.time.elapsed().minus(begun)).isLessThan(Duration.ofSeconds(12));
+        assertThat(rig.time.elapsed().minus(startedAt)).isLessThan(Duration.ofSeconds(12));
         assertThat(rig.end(back).outcome()).as(rig::tail).isEqualTo(Outcome.RELEASED);
         rig.assertClean("gd9-a", "cart", IN_GD9, 2);
         rig.assertClean("sh2-a", "cart", IN_SH2, 2);
@@ -225,28 +228,29 @@ class ReleaseImagesTest {
     }
 
     @Test
-    void releasingTheDigestThatRanBeforeIsNotHeldUpEitherButANewOneIs() {
+    void unreachableRegistryBlocksOnlyDigestsThatNeverRan() {
         releaseTwice();
-        stand.named("gd9").faults().down(true);
+        simulatedRegistries.named("gd9").faults().down(true);
         ReleaseSpec unknown = rig.specs("cart", Rig.rest())
                 .image("test.example/shop/cart:4@"
                         + SampleImage.of("cart 4", 10).digest())
                 .build();
-        stand.named("test").put("shop/cart", "4", SampleImage.of("cart 4", 10));
-        stand.named("sh2").put("shop/cart", "4", SampleImage.of("cart 4", 10));
+        simulatedRegistries.named("test").put("shop/cart", "4", SampleImage.of("cart 4", 10));
+        simulatedRegistries.named("sh2").put("shop/cart", "4", SampleImage.of("cart 4", 10));
         assertThat(rig.end(rig.start(unknown)).reason())
                 .startsWith("cluster gd9-a: whether registry gd9 of data centre gd9 has shop/cart ");
         assertThat(rig.end(rig.start(spec())).outcome()).as(rig::tail).isEqualTo(Outcome.RELEASED);
-        assertThat(rig.said("WARNING gd9-a ")).isTrue();
+        assertThat(rig.hasLogged("WARNING gd9-a ")).isTrue();
         rig.assertClean("gd9-a", "cart", IN_GD9, 2);
     }
 
     @Test
-    void aRegistryIsAskedOnceForAllClustersOfItsDataCentre() {
+    void registryIsQueriedOncePerDataCentre() {
         Rig two = new Rig(62, "gd9-a", "gd9-b").app("cart", 1).settled();
-        two.registries = stand.registries();
-        ReleaseSpec spec = two.specs("cart", Rig.rest()).image(ASKED).build();
-        SimulatedRegistries own = new SimulatedRegistries(stand.registries().specs(), two.time, two.ids());
+        two.registries = simulatedRegistries.registries();
+        ReleaseSpec spec = two.specs("cart", Rig.rest()).image(REQUESTED).build();
+        SimulatedRegistries own =
+                new SimulatedRegistries(simulatedRegistries.registries().specs(), two.time, two.ids());
         own.named("gd9").put("shop/cart", "2", V2);
         two.registries = own.registries();
         assertThat(two.end(two.start(spec)).outcome()).as(two::tail).isEqualTo(Outcome.RELEASED);

@@ -25,35 +25,38 @@ class ReleaseInLogTest {
     private final ReleaseSpec spec = rig.specs("cart", Rig.pods(1), Rig.rest()).build();
 
     @Test
-    void eachLineNamesClusterAppAndReleaseAndNoneWhatACheckSaid() {
-        String said = "login with " + MARKS.password("a password in a Jenkinsfile's error") + " failed";
+    void linesNameClusterAppAndReleaseAndOmitCheckMessages() {
+        String checkMessage = "login with " + MARKS.password("a password in a Jenkinsfile's error") + " failed";
         rig.judge = batch -> CompletableFuture.completedFuture(
-                batch.places().get(0).cluster().equals("gd9-b") ? new Verdict.Rejected(said) : new Verdict.Passed());
-        try (Overheard ears = new Overheard()) {
+                batch.places().get(0).cluster().equals("gd9-b")
+                        ? new Verdict.Rejected(checkMessage)
+                        : new Verdict.Passed());
+        try (Overheard logCapture = new Overheard()) {
             Release release = rig.start(spec);
             assertThat(rig.end(release).outcome()).as(rig::tail).isEqualTo(Outcome.ROLLED_BACK);
             String all = "INFO: gd9-a, gd9-b shop/cart release " + release.id() + ": ";
             String here = "FINE: gd9-b shop/cart release " + release.id() + ": ";
-            assertThat(ears.heard())
+            assertThat(logCapture.output())
                     .contains(all + "begins release " + release.id() + " of cart: image cart:v2")
                     .contains(here + "this process drives it now")
                     .contains(here + "create ")
                     .contains(here + "the check of batch 1 failed")
                     .contains(all + "rolls back in all clusters: check of batch 1 in gd9-b failed")
                     .contains(all + "release " + release.id() + ": ROLLED_BACK");
-            assertThat(new Leaks(MARKS).in("the log", ears.heard()).found()).isEmpty();
+            assertThat(new Leaks(MARKS).in("the log", logCapture.output()).found())
+                    .isEmpty();
         }
         assertThat(new Leaks(MARKS).in("the run's own log", rig.log.toString()).found())
                 .isNotEmpty();
     }
 
     @Test
-    void whoTakesOverFromAProcessThatIsGoneSaysSo() {
+    void leaseTakeoverIsLogged() {
         Map<String, FaultyCluster> lines = new LinkedHashMap<>();
         rig.servers.keySet().forEach(name -> lines.put(name, rig.port(name)));
-        try (Overheard ears = new Overheard()) {
+        try (Overheard logCapture = new Overheard()) {
             Release first = rig.rollouts(rig.time, lines::get).start(spec, rig, IfBusy.REFUSE);
-            rig.untilSaid("BATCH_REACHED gd9-a batch 1");
+            rig.untilLogged("BATCH_REACHED gd9-a batch 1");
             lines.values().forEach(FaultyCluster::down);
             Release second = rig.start(spec);
             rig.time.advance(Duration.ofSeconds(45));
@@ -61,7 +64,7 @@ class ReleaseInLogTest {
             assertThat(rig.end(second).outcome()).as(rig::tail).isEqualTo(Outcome.RELEASED);
             rig.end(first);
             String here = "gd9-a shop/cart release " + second.id() + ": ";
-            assertThat(ears.heard())
+            assertThat(logCapture.output())
                     .contains("INFO: " + here + "this process drives it now; it has taken over the Lease from test/")
                     .contains("WARNING: " + here + "does not answer since 30 s")
                     .contains("INFO: gd9-a, gd9-b shop/cart release " + second.id() + ": goes on with release");

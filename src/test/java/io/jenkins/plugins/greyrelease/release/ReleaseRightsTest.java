@@ -26,8 +26,8 @@ class ReleaseRightsTest {
     private static final String CLUSTER = "gd9-a";
 
     @AfterAll
-    static void whatIsGrantedIsNeeded() {
-        GRANTED.assertAllOfItIsNeeded();
+    static void assertAllPermissionsWereUsed() {
+        GRANTED.assertAllPermissionsUsed();
     }
 
     private static Rig granted(Rig rig) {
@@ -39,7 +39,7 @@ class ReleaseRightsTest {
         return granted(new Rig(31, CLUSTER).app("cart", pods).settled());
     }
 
-    private static void ends(Rig rig, Release release, Outcome outcome, String image) {
+    private static void assertEnds(Rig rig, Release release, Outcome outcome, String image) {
         assertThat(rig.end(release).outcome()).as(rig::tail).isEqualTo(outcome);
         int pods = Workloads.replicas(rig.stable(CLUSTER, "cart"));
         rig.settled();
@@ -47,56 +47,64 @@ class ReleaseRightsTest {
     }
 
     @Test
-    void aRelease() {
+    void roleAllowsRelease() {
         Rig rig = plain(3);
-        ends(rig, rig.start(rig.specs("cart", Rig.pods(1), Rig.rest()).build()), Outcome.RELEASED, "cart:v2");
+        assertEnds(rig, rig.start(rig.specs("cart", Rig.pods(1), Rig.rest()).build()), Outcome.RELEASED, "cart:v2");
     }
 
     @Test
-    void aReleaseThatFailsAndOneBackToTheVersionBefore() {
+    void roleAllowsAutomaticAndRequestedRollback() {
         Rig rig = plain(3);
         rig.judge = batch -> CompletableFuture.completedFuture(
                 batch.batch() == 2 ? new Verdict.Rejected("errors") : new Verdict.Passed());
-        ends(rig, rig.start(rig.specs("cart", Rig.pods(1), Rig.rest()).build()), Outcome.ROLLED_BACK, "cart:v1");
+        assertEnds(rig, rig.start(rig.specs("cart", Rig.pods(1), Rig.rest()).build()), Outcome.ROLLED_BACK, "cart:v1");
         rig.judge = batch -> CompletableFuture.completedFuture(new Verdict.Passed());
-        ends(rig, rig.start(rig.specs("cart", Rig.rest()).build()), Outcome.RELEASED, "cart:v2");
-        ends(rig, rig.start(rig.specs("cart", Rig.rest()).earlier().build()), Outcome.RELEASED, "cart:v1");
+        assertEnds(rig, rig.start(rig.specs("cart", Rig.rest()).build()), Outcome.RELEASED, "cart:v2");
+        assertEnds(rig, rig.start(rig.specs("cart", Rig.rest()).earlier().build()), Outcome.RELEASED, "cart:v1");
     }
 
     @Test
-    void aReleaseWhoseProcessDies() {
+    void roleAllowsResumingAfterCrash() {
         Rig rig = plain(3);
         ReleaseSpec spec = rig.specs("cart", Rig.pods(1), Rig.rest()).build();
         Release first = rig.start(spec);
-        rig.untilSaid("BATCH_REACHED");
+        rig.untilLogged("BATCH_REACHED");
         first.detach();
-        ends(rig, rig.again(spec), Outcome.RELEASED, "cart:v2");
+        assertEnds(rig, rig.rerun(spec), Outcome.RELEASED, "cart:v2");
     }
 
     @Test
-    void anAppWithAnAutoscaler() {
+    void roleAllowsReleaseWithHpa() {
         AutoscaledRig app = AutoscaledRig.of(Scalers.hpa("cart", 3, 20));
-        ends(granted(app.rig), app.rig.start(app.rig.specs("cart", Rig.rest()).build()), Outcome.RELEASED, "cart:v2");
+        assertEnds(
+                granted(app.rig),
+                app.rig.start(app.rig.specs("cart", Rig.rest()).build()),
+                Outcome.RELEASED,
+                "cart:v2");
     }
 
     @Test
-    void anAppWithKeda() {
+    void roleAllowsReleaseWithKeda() {
         AutoscaledRig app = AutoscaledRig.of(
                 Kind.SCALED_OBJECT,
                 Scalers.keda("cart", 3, 20),
                 new LoadModel.Load("s0-prometheus", LoadTrace.constant(540), LoadModel.Sharing.SHARED));
-        ends(granted(app.rig), app.rig.start(app.rig.specs("cart", Rig.rest()).build()), Outcome.RELEASED, "cart:v2");
+        assertEnds(
+                granted(app.rig),
+                app.rig.start(app.rig.specs("cart", Rig.rest()).build()),
+                Outcome.RELEASED,
+                "cart:v2");
     }
 
     @Test
-    void aHandOverThatNobodyCollectsGarbageFor() {
+    void roleAllowsHandOverWithStalledGarbageCollector() {
         Rig rig = plain(3);
         rig.servers.get(CLUSTER).collector().stall();
-        ends(rig, rig.start(rig.specs("cart", Rig.rest()).build()), Outcome.RELEASED, "cart:v2");
+        assertEnds(rig, rig.start(rig.specs("cart", Rig.rest()).build()), Outcome.RELEASED, "cart:v2");
     }
 
     @Test
-    void aHandOverThatIsNotToBeAndPodsAreMadeAnew() {
+    void roleAllowsHandOverFallback() {
         Rig rig = plain(3);
         rig.servers.get(CLUSTER).collector().stall();
         rig.servers.get(CLUSTER).webhook((who, before, after) -> {
@@ -109,11 +117,11 @@ class ReleaseRightsTest {
             }
             return after;
         });
-        ends(rig, rig.start(rig.specs("cart", Rig.rest()).build()), Outcome.RELEASED, "cart:v2");
+        assertEnds(rig, rig.start(rig.specs("cart", Rig.rest()).build()), Outcome.RELEASED, "cart:v2");
     }
 
     @Test
-    void anAppThatIsNotThereOrSharesAVolume() {
+    void roleAllowsPreflightOfSharedVolumeAndMissingApp() {
         Rig rig = granted(new Rig(33, CLUSTER).app(CLUSTER, withClaim(Rig.deployment("cart", 1, "cart:v1"))));
         rig.servers.get(CLUSTER).create(Rig.OWNER, Kind.PVC, shared());
         rig.settled();

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class ReleaseTest {
 
     @Test
-    void batchesGoClusterByClusterAndEndInTheDeploymentTheyBeganWith() {
+    void releaseRunsClusterByClusterAndKeepsOriginalDeployment() {
         Rig rig = new Rig(1, "gd9-a", "gd9-b").app("cart", 10).settled();
         String uid = rig.servers
                 .get("gd9-a")
@@ -55,7 +55,7 @@ class ReleaseTest {
     }
 
     @Test
-    void aRejectedCheckInTheSecondClusterTakesTheFirstBackToo() {
+    void rejectedCheckInSecondClusterRollsBackTheFirstToo() {
         Rig rig = new Rig(2, "gd9-a", "gd9-b").app("cart", 4).settled();
         rig.judge = batch -> CompletableFuture.completedFuture(
                 batch.places().get(0).cluster().equals("gd9-b")

@@ -101,14 +101,14 @@ public final class Rig implements ReleaseHooks {
             images.put(name, cluster.images());
             ports.put(name, cluster.port());
         }
-        process = rollouts();
+        process = newEngine();
     }
 
     /** Returns the fleet as seen by the given process. */
-    public Fleet fleet(ControllerProcess life) {
+    public Fleet fleet(ControllerProcess controller) {
         return new Fleet(clusters.values().stream()
                 .map(cluster -> cluster.member())
-                .map(member -> new FleetMember(member.spec(), life.cluster(ports.get(member.name()))))
+                .map(member -> new FleetMember(member.spec(), controller.cluster(ports.get(member.name()))))
                 .toList());
     }
 
@@ -128,13 +128,13 @@ public final class Rig implements ReleaseHooks {
     }
 
     /** Creates an engine that reaches the clusters through {@link #ports}. */
-    ReleaseEngine rollouts() {
+    ReleaseEngine newEngine() {
         return rollouts(time, ports::get);
     }
 
     /** Creates an engine that stops when the given process dies. */
-    public ReleaseEngine rollouts(ControllerProcess life) {
-        return rollouts(life.scheduler(time), name -> life.cluster(ports.get(name)));
+    public ReleaseEngine rollouts(ControllerProcess controller) {
+        return rollouts(controller.scheduler(time), name -> controller.cluster(ports.get(name)));
     }
 
     /** Creates an engine with its own scheduler and cluster connections. */
@@ -274,16 +274,16 @@ public final class Rig implements ReleaseHooks {
     }
 
     /** Runs the step again in a new engine, as after a crash. */
-    public Release again(ReleaseSpec spec) {
-        process = rollouts();
+    public Release rerun(ReleaseSpec spec) {
+        process = newEngine();
         return start(spec);
     }
 
     /** Runs a release in the given process, and again in a new one if it dies. */
-    public ReleaseResult survived(ControllerProcess life, ReleaseSpec spec) {
-        Release first = rollouts(life).start(spec, this, IfBusy.REFUSE);
-        until(() -> first.result().isDone() || !life.alive());
-        return end(life.alive() ? first : again(spec));
+    public ReleaseResult runWithRecovery(ControllerProcess controller, ReleaseSpec spec) {
+        Release first = rollouts(controller).start(spec, this, IfBusy.REFUSE);
+        until(() -> first.result().isDone() || !controller.alive());
+        return end(controller.alive() ? first : rerun(spec));
     }
 
     public void until(BooleanSupplier done) {
@@ -293,13 +293,13 @@ public final class Rig implements ReleaseHooks {
     }
 
     /** Runs until an event line contains this text. */
-    public void untilSaid(String text) {
-        until(() -> said(text));
+    public void untilLogged(String text) {
+        until(() -> hasLogged(text));
     }
 
     /** Whether an event line, {@code KIND cluster text}, contains this text. */
-    public boolean said(String words) {
-        return log.stream().anyMatch(line -> line.contains(words));
+    public boolean hasLogged(String text) {
+        return log.stream().anyMatch(line -> line.contains(text));
     }
 
     private void throwIfViolated() {

@@ -28,7 +28,7 @@ class RollbackTest {
                 where.test(batch) ? new Verdict.Rejected("5 % of the requests fail") : new Verdict.Passed());
     }
 
-    private static void endsOld(Rig rig, Release release, int replicas) {
+    private static void assertRolledBack(Rig rig, Release release, int replicas) {
         ReleaseResult result = rig.end(release);
         assertThat(result.outcome()).as(rig::tail).isEqualTo(Outcome.ROLLED_BACK);
         assertThat(result.clusters()).allMatch(c -> c.ended() == Ended.OLD || c.ended() == Ended.UNTOUCHED);
@@ -43,7 +43,7 @@ class RollbackTest {
         Rig rig = rig(31, 5, "gd9-a");
         reject(rig, batch -> true);
         Release release = rig.start(rig.specs("cart", Rig.pods(1), Rig.rest()).build());
-        endsOld(rig, release, 5);
+        assertRolledBack(rig, release, 5);
         assertThat(rig.checks).hasSize(1);
     }
 
@@ -53,10 +53,10 @@ class RollbackTest {
         Rig rig = rig(32, 8, "gd9-a");
         Release release = rig.start(
                 rig.specs("cart", Rig.pods(1), Rig.rest()).maxSurge("1").build());
-        rig.untilSaid("CHECK_PASSED");
+        rig.untilLogged("CHECK_PASSED");
         rig.until(() -> rig.pods("gd9-a", "cart:v2") == 4);
         rig.images.get("gd9-a").set("cart:v2", ImageBehaviour.NORMAL.pullsNever());
-        endsOld(rig, release, 8);
+        assertRolledBack(rig, release, 8);
         assertThat(rig.checks).hasSize(1);
     }
 
@@ -68,7 +68,7 @@ class RollbackTest {
         Release release = rig.start(rig.specs("cart", Rig.pods(1), Rig.rest()).build());
         rig.until(() -> rig.checks.size() == 2);
         assertThat(rig.pods("gd9-a", "cart:v2")).isEqualTo(4);
-        endsOld(rig, release, 4);
+        assertRolledBack(rig, release, 4);
     }
 
     @Test
@@ -79,10 +79,10 @@ class RollbackTest {
         Release release = rig.start(rig.specs("cart", Rig.pods(1), Rig.rest())
                 .soak(Duration.ofMinutes(10))
                 .build());
-        rig.untilSaid("SOAKING");
+        rig.untilLogged("SOAKING");
         assertThat(rig.checks).hasSize(2);
-        endsOld(rig, release, 3);
-        assertThat(rig.said("after it had served")).as(rig::tail).isTrue();
+        assertRolledBack(rig, release, 3);
+        assertThat(rig.hasLogged("after it had served")).as(rig::tail).isTrue();
     }
 
     @Test
@@ -93,9 +93,9 @@ class RollbackTest {
         Release release = rig.start(rig.specs("cart", Rig.pods(1), Rig.rest())
                 .soak(Duration.ofMinutes(10))
                 .build());
-        rig.untilSaid("SOAKING gd9-b");
-        assertThat(rig.said("CLUSTER_DONE gd9-a")).isTrue();
-        endsOld(rig, release, 3);
+        rig.untilLogged("SOAKING gd9-b");
+        assertThat(rig.hasLogged("CLUSTER_DONE gd9-a")).isTrue();
+        assertRolledBack(rig, release, 3);
     }
 
     @Test
@@ -107,10 +107,11 @@ class RollbackTest {
                 .minReady(Duration.ofSeconds(20))
                 .maxSurge("1")
                 .build());
-        rig.untilSaid("CHECK_PASSED gd9-a check of batch 1");
-        endsOld(rig, release, 4);
+        rig.untilLogged("CHECK_PASSED gd9-a check of batch 1");
+        assertRolledBack(rig, release, 4);
         assertThat(rig.checks).hasSize(1);
-        assertThat(rig.said("restarted after it had served") || rig.said("turned unready after it had served"))
+        assertThat(rig.hasLogged("restarted after it had served")
+                        || rig.hasLogged("turned unready after it had served"))
                 .as(rig::tail)
                 .isTrue();
     }
@@ -120,14 +121,14 @@ class RollbackTest {
     void aBatchThatCrashesWhileTheNextApprovalIsWaitedForFailsWithoutIt() {
         Rig rig = rig(41, 4, "gd9-a");
         rig.images.get("gd9-a").set("cart:v2", ImageBehaviour.NORMAL.crashesAfter(Duration.ofMinutes(5)));
-        CompletableFuture<Verdict> nobodyAnswers = new CompletableFuture<>();
+        CompletableFuture<Verdict> pendingVerdict = new CompletableFuture<>();
         rig.judge =
-                batch -> batch.batch() == 1 ? CompletableFuture.completedFuture(new Verdict.Passed()) : nobodyAnswers;
+                batch -> batch.batch() == 1 ? CompletableFuture.completedFuture(new Verdict.Passed()) : pendingVerdict;
         Release release = rig.start(
                 rig.specs("cart", Rig.pods(1), Rig.pods(2), Rig.rest()).build());
-        rig.untilSaid("BATCH_REACHED gd9-a batch 2");
-        endsOld(rig, release, 4);
-        assertThat(nobodyAnswers).isNotDone();
+        rig.untilLogged("BATCH_REACHED gd9-a batch 2");
+        assertRolledBack(rig, release, 4);
+        assertThat(pendingVerdict).isNotDone();
     }
 
     @Test
@@ -136,7 +137,7 @@ class RollbackTest {
         Rig rig = rig(35, 3, "gd9-a", "gd9-b", "sh1-a", "sh1-b");
         reject(rig, batch -> batch.places().get(0).cluster().equals("sh1-b"));
         Release release = rig.start(rig.specs("cart", Rig.pods(1), Rig.rest()).build());
-        endsOld(rig, release, 3);
+        assertRolledBack(rig, release, 3);
         List<String> order = rig.log.stream()
                 .filter(line -> line.contains(" ROLLED_BACK "))
                 .map(line -> line.split(" ")[2])
@@ -166,21 +167,21 @@ class RollbackTest {
     }
 
     @Test
-    void theRollbackStepTakesSeveralClustersBackAtOnceWhereThatIsAsked() {
+    void rollbackStepHonoursMaxParallel() {
         Rig rig = rig(39, 3, "gd9-a", "gd9-b", "sh1-a");
         released(rig);
         ReleaseSpec spec = RollbackArgs.from(Map.of("app", "cart", "namespace", Rig.NS, "maxParallel", 3))
                 .spec(List.copyOf(rig.clusters.keySet()));
         Release back = rig.start(spec);
         rig.until(() -> rig.clusters.keySet().stream().allMatch(cluster -> rig.pods(cluster, "cart:v1") > 0));
-        assertThat(rig.said("CLUSTER_DONE sh1-a cart runs the restored version")
+        assertThat(rig.hasLogged("CLUSTER_DONE sh1-a cart runs the restored version")
                         && back.result().isDone())
                 .as("all of them before the first has ended")
                 .isFalse();
         assertThat(rig.end(back).outcome()).as(rig::tail).isEqualTo(Outcome.RELEASED);
-        assertThat(rig.said("CLUSTER_DONE sh1-a cart runs the restored version"))
+        assertThat(rig.hasLogged("CLUSTER_DONE sh1-a cart runs the restored version"))
                 .isTrue();
-        assertThat(rig.said("release " + back.id() + ": RESTORED")).isTrue();
+        assertThat(rig.hasLogged("release " + back.id() + ": RESTORED")).isTrue();
         rig.settled();
         rig.clusters.keySet().forEach(cluster -> rig.assertClean(cluster, "cart", "cart:v1", 3));
     }
@@ -206,9 +207,9 @@ class RollbackTest {
         reject(rig, batch -> batch.places().get(0).cluster().equals("gd9-b") && batch.batch() == 3);
         Release release = rig.start(
                 rig.specs("cart", Rig.pods(1), Rig.pods(2), Rig.rest()).build());
-        rig.untilSaid("ROLLING_BACK");
+        rig.untilLogged("ROLLING_BACK");
         Duration began = rig.time.elapsed();
-        endsOld(rig, release, 6);
+        assertRolledBack(rig, release, 6);
         assertThat(rig.checks).hasSize(6);
         assertThat(rig.time.elapsed().minus(began)).isLessThan(Duration.ofMinutes(4));
     }

@@ -52,21 +52,21 @@ public final class Run {
     }
 
     public RolloutAction decide(RolloutGoal goal) {
-        return WorkloadStrategies.DEFAULT.next(world.seen(terms), goal, terms);
+        return WorkloadStrategies.DEFAULT.next(world.snapshot(terms), goal, terms);
     }
 
     /** Decides and executes actions until the goal is reached, fails or stops. */
     public RolloutAction drive(RolloutGoal goal) {
         for (int turn = 0; turn < 3000; turn++) {
-            RolloutAction move = decide(goal);
-            if (move instanceof RolloutAction.Write write) {
+            RolloutAction action = decide(goal);
+            if (action instanceof RolloutAction.Write write) {
                 checkCapacity(write);
                 world.apply(write);
                 afterWrite.accept(++writes);
-            } else if (!(move instanceof RolloutAction.Wait)) {
-                return move;
+            } else if (!(action instanceof RolloutAction.Wait)) {
+                return action;
             }
-            int times = Math.max(ticks.getAsInt(), move instanceof RolloutAction.Wait ? 1 : 0);
+            int times = Math.max(ticks.getAsInt(), action instanceof RolloutAction.Wait ? 1 : 0);
             for (int i = 0; i < times; i++) {
                 world.tick();
             }
@@ -77,12 +77,12 @@ public final class Run {
 
     /** Makes one decision, applies it if it is a write, and runs the controllers once. */
     public RolloutAction step(RolloutGoal goal) {
-        RolloutAction move = decide(goal);
-        if (move instanceof RolloutAction.Write write) {
+        RolloutAction action = decide(goal);
+        if (action instanceof RolloutAction.Write write) {
             world.apply(write);
         }
         world.tick();
-        return move;
+        return action;
     }
 
     public RolloutAction.Reached reach(RolloutGoal goal) {
@@ -91,18 +91,18 @@ public final class Run {
         return (RolloutAction.Reached) end;
     }
 
-    private int floorSeen = -1;
+    private int minReadyPods = -1;
 
     /** Asserts before each further write that at least this many pods are ready. */
     public void neverBelow(int pods) {
-        floorSeen = pods;
+        minReadyPods = pods;
     }
 
     private void checkCapacity(RolloutAction.Write write) {
-        if (floorSeen >= 0) {
+        if (minReadyPods >= 0) {
             assertThat(world.ready())
-                    .as(() -> "ready pods before '" + write.why() + "'\n" + String.join("\n", world.log))
-                    .isGreaterThanOrEqualTo(floorSeen);
+                    .as(() -> "ready pods before '" + write.reason() + "'\n" + String.join("\n", world.log))
+                    .isGreaterThanOrEqualTo(minReadyPods);
         }
     }
 }

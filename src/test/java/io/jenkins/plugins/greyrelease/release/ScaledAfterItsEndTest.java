@@ -18,7 +18,7 @@ class ScaledAfterItsEndTest {
 
     @ParameterizedTest
     @CsvSource({"6, rest", "7, rest", "7, two more", "20, two more", "5, two more"})
-    void theBatchThatWasUnderWayElsewhereStillHasItsCheck(int scaledTo, String end) {
+    void batchInProgressInOtherClusterIsStillChecked(int scaledTo, String end) {
         ReleaseSpec spec = (end.equals("rest")
                         ? rig.specs("cart", Rig.pods(4), Rig.pods(2), Rig.rest())
                         : rig.specs("cart", Rig.pods(4), Rig.pods(2), Rig.pods(3), Rig.rest()))
@@ -27,13 +27,13 @@ class ScaledAfterItsEndTest {
         rig.judge = batch ->
                 batch.batch() < 3 ? CompletableFuture.completedFuture(new Verdict.Passed()) : new CompletableFuture<>();
         Release first = rig.start(spec);
-        rig.until(() -> rig.checks.size() == 3 && rig.said("cart runs the new version"));
+        rig.until(() -> rig.checks.size() == 3 && rig.hasLogged("cart runs the new version"));
         first.detach();
         rig.edit("a", "cart", app -> app.editSpec().withReplicas(scaledTo).endSpec());
         rig.time.advance(Duration.ofMinutes(1));
         rig.judge = batch -> CompletableFuture.completedFuture(new Verdict.Passed());
 
-        ReleaseResult result = rig.end(rig.again(spec));
+        ReleaseResult result = rig.end(rig.rerun(spec));
 
         assertThat(rig.checks.stream().skip(3).map(BatchReport::batch))
                 .as(rig::tail)

@@ -33,7 +33,7 @@ class ScaledByHandTest {
     private static void released(Rig rig, Release release, int pods) {
         assertThat(rig.end(release).outcome()).as(rig::tail).isEqualTo(Outcome.RELEASED);
         rig.settled();
-        assertThat(rig.said("take over " + pods)).as(rig::tail).isTrue();
+        assertThat(rig.hasLogged("take over " + pods)).as(rig::tail).isTrue();
         rig.assertClean(A, "cart", "cart:v2", pods);
     }
 
@@ -43,7 +43,7 @@ class ScaledByHandTest {
     void moreWhileABatchRuns(String moment) {
         Rig rig = rig(5);
         Release release = start(rig);
-        rig.untilSaid(moment);
+        rig.untilLogged(moment);
         scale(rig, 10);
         released(rig, release, 10);
     }
@@ -54,7 +54,7 @@ class ScaledByHandTest {
     void fewerWhileABatchRuns(String moment) {
         Rig rig = rig(10);
         Release release = start(rig);
-        rig.untilSaid(moment);
+        rig.untilLogged(moment);
         scale(rig, 5);
         released(rig, release, 5);
     }
@@ -65,7 +65,7 @@ class ScaledByHandTest {
     void whileItIsPaused(int before, int after) {
         Rig rig = rig(before);
         Release release = start(rig);
-        rig.untilSaid("BATCH_STARTED " + A + " batch 2");
+        rig.untilLogged("BATCH_STARTED " + A + " batch 2");
         release.command(Command.PAUSE, "ops");
         rig.time.advance(Duration.ofMinutes(5));
         scale(rig, after);
@@ -79,7 +79,7 @@ class ScaledByHandTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void whileACheckRunsItGoesOnByTheNewNumber(boolean more) {
+    void scalingDuringCheckIsAdopted(boolean more) {
         Rig rig = rig(more ? 5 : 10);
         int after = more ? 10 : 5;
         rig.judge = batch -> {
@@ -102,7 +102,7 @@ class ScaledByHandTest {
         rig.judge = batch -> CompletableFuture.completedFuture(
                 batch.batch() == 2 ? new Verdict.Rejected("errors") : new Verdict.Passed());
         Release release = start(rig);
-        rig.untilSaid("ROLLING_BACK");
+        rig.untilLogged("ROLLING_BACK");
         int lines = rig.log.size();
         rig.until(() -> rig.log.stream().skip(lines).anyMatch(line -> line.contains(moment)));
         scale(rig, after);
@@ -113,7 +113,7 @@ class ScaledByHandTest {
 
     /** The next process's plan has no batch 2, so batch 3 is its second wave. */
     @Test
-    void fewerWhileNoProcessRunsTheLastBatchStillHasItsCheck() {
+    void lastBatchIsStillCheckedAfterScaleDownAndRestart() {
         Rig rig = rig(4);
         ReleaseSpec spec =
                 rig.specs("cart", Rig.pods(1), Rig.pods(2), Rig.rest()).build();
@@ -122,11 +122,11 @@ class ScaledByHandTest {
         Release first = rig.start(spec);
         rig.until(() -> rig.checks.size() == 3);
         scale(rig, 1);
-        rig.untilSaid("take over 1");
+        rig.untilLogged("take over 1");
         first.detach();
         rig.judge = batch -> CompletableFuture.completedFuture(new Verdict.Passed());
 
-        released(rig, rig.again(spec), 1);
+        released(rig, rig.rerun(spec), 1);
 
         assertThat(rig.checks).as(rig::tail).extracting(BatchReport::batch).containsExactly(1, 2, 3, 3);
     }

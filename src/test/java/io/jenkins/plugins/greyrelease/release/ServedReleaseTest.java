@@ -42,11 +42,11 @@ class ServedReleaseTest {
     }
 
     @Test
-    void aReleaseEndsInTheDeploymentsItBeganWithAndItsHandOverRestartsNoPod() {
+    void releaseKeepsOriginalDeploymentsAndRestartsNoPod() {
         String uid = rig.stable("gd9-a", "cart").getMetadata().getUid();
         Release release = start();
 
-        assertThat(end(release).outcome()).as(this::said).isEqualTo(Outcome.RELEASED);
+        assertThat(end(release).outcome()).as(this::eventLog).isEqualTo(Outcome.RELEASED);
         stop();
         assertThat(rig.checks).hasSize(4);
         assertThat(rig.stable("gd9-a", "cart").getMetadata().getUid()).isEqualTo(uid);
@@ -56,32 +56,32 @@ class ServedReleaseTest {
     }
 
     @Test
-    void aRejectedCheckInTheSecondClusterTakesBothBack() {
+    void rejectedCheckInSecondClusterRollsBackBoth() {
         rig.judge = batch -> CompletableFuture.completedFuture(
                 batch.places().get(0).cluster().equals("gd9-b")
                         ? new ReleaseHooks.Verdict.Rejected("errors")
                         : new ReleaseHooks.Verdict.Passed());
 
-        assertThat(end(start()).outcome()).as(this::said).isEqualTo(Outcome.ROLLED_BACK);
+        assertThat(end(start()).outcome()).as(this::eventLog).isEqualTo(Outcome.ROLLED_BACK);
         stop();
         assertEndedOn("cart:v1");
     }
 
     @Test
-    void lostAndExpiredWatchesAndServerErrorsChangeNothingOfTheEnd() {
+    void releaseSucceedsDespiteWatchFailuresAndServerErrors() {
         hooks.atCheck = () -> rig.ports.values().forEach(port -> {
             port.loseWatches();
             rig.time.after(Duration.ofSeconds(2), port::expireWatches);
-            port.begin(Fault.always(Fault.WRITES, Fault.serverError()).times(3));
+            port.start(Fault.always(Fault.WRITES, Fault.serverError()).times(3));
         });
 
-        assertThat(end(start()).outcome()).as(this::said).isEqualTo(Outcome.RELEASED);
+        assertThat(end(start()).outcome()).as(this::eventLog).isEqualTo(Outcome.RELEASED);
         stop();
         assertEndedOn("cart:v2");
     }
 
     @Test
-    void aClusterThatIsGoneForAWhileIsSaidToBeAndTheReleaseGoesOnWhenItIsBack() {
+    void outageIsReportedAndReleaseContinuesAfterwards() {
         hooks.atCheck = () -> {
             hooks.atCheck = () -> {};
             rig.ports.get("gd9-a").down();
@@ -89,14 +89,14 @@ class ServedReleaseTest {
         };
         Release release = start();
 
-        assertThat(end(release).outcome()).as(this::said).isEqualTo(Outcome.RELEASED);
+        assertThat(end(release).outcome()).as(this::eventLog).isEqualTo(Outcome.RELEASED);
         assertThat(hooks.lines).anyMatch(line -> line.contains("does not answer"));
         stop();
         assertEndedOn("cart:v2");
     }
 
     @Test
-    void anotherProcessGoesOnWithTheReleaseOfOneThatIsGone() {
+    void anotherProcessResumesAbandonedRelease() {
         CompletableFuture<ReleaseHooks.Verdict> never = new CompletableFuture<>();
         rig.judge = batch ->
                 batch.batch() == 1 ? CompletableFuture.completedFuture(new ReleaseHooks.Verdict.Passed()) : never;
@@ -106,7 +106,7 @@ class ServedReleaseTest {
         rig.judge = batch -> CompletableFuture.completedFuture(new ReleaseHooks.Verdict.Passed());
         client = served.client();
 
-        assertThat(end(start()).outcome()).as(this::said).isEqualTo(Outcome.RELEASED);
+        assertThat(end(start()).outcome()).as(this::eventLog).isEqualTo(Outcome.RELEASED);
         stop();
         assertEndedOn("cart:v2");
     }
@@ -141,7 +141,7 @@ class ServedReleaseTest {
                 .collect(Collectors.toSet());
     }
 
-    private String said() {
+    private String eventLog() {
         return String.join("\n", hooks.lines);
     }
 

@@ -39,14 +39,14 @@ class SideBySideTest {
     /** Starts version 2 in gd9 and version 3 in nh, and leaves both waiting in their first batch. */
     private Release[] both(ReleaseEngine process) {
         Release two = process.start(spec("cart:v2", "gd9-a", "gd9-b"), rig, IfBusy.REFUSE);
-        rig.untilSaid("BATCH_REACHED gd9-a batch 1");
+        rig.untilLogged("BATCH_REACHED gd9-a batch 1");
         Release three = process.start(spec("cart:v3", "nh-a"), rig, IfBusy.REFUSE);
-        rig.untilSaid("BATCH_REACHED nh-a batch 1");
+        rig.untilLogged("BATCH_REACHED nh-a batch 1");
         assertThat(process.running()).isEqualTo(2);
         return new Release[] {two, three};
     }
 
-    private void ends(Release release, Outcome outcome) {
+    private void assertEnds(Release release, Outcome outcome) {
         assertThat(rig.end(release).outcome()).as(rig::tail).isEqualTo(outcome);
     }
 
@@ -58,33 +58,33 @@ class SideBySideTest {
     }
 
     @Test
-    void releasesInClustersThatHaveNothingInCommonGoSideBySide() {
-        Release[] both = both(rig.rollouts());
+    void releasesInDisjointClustersRunConcurrently() {
+        Release[] both = both(rig.newEngine());
 
         staging.complete(new Verdict.Passed());
-        ends(both[1], Outcome.RELEASED);
+        assertEnds(both[1], Outcome.RELEASED);
         assertThat(both[0].result()).isNotDone();
         production.complete(new Verdict.Passed());
-        ends(both[0], Outcome.RELEASED);
+        assertEnds(both[0], Outcome.RELEASED);
 
         assertClean("cart:v2", "cart:v3");
     }
 
     @Test
-    void whatIsAskedOfOneDoesNotConcernTheOther() {
-        Release[] both = both(rig.rollouts());
+    void commandToOneReleaseDoesNotAffectTheOther() {
+        Release[] both = both(rig.newEngine());
 
         both[1].command(Command.ROLL_BACK_NOW, "alice");
-        ends(both[1], Outcome.ROLLED_BACK);
+        assertEnds(both[1], Outcome.ROLLED_BACK);
         production.complete(new Verdict.Passed());
-        ends(both[0], Outcome.RELEASED);
+        assertEnds(both[0], Outcome.RELEASED);
 
         assertClean("cart:v2", "cart:v1");
     }
 
     @Test
-    void aThirdThatSharesAClusterWithEachIsRefusedAndToldOfBoth() {
-        ReleaseEngine process = rig.rollouts();
+    void releaseOverlappingBothIsRejectedAndListsBoth() {
+        ReleaseEngine process = rig.newEngine();
         Release[] both = both(process);
 
         ReleaseResult refused = rig.end(process.start(spec("cart:v4", "gd9-b", "nh-a"), rig, IfBusy.REFUSE));
@@ -95,24 +95,24 @@ class SideBySideTest {
                 .contains("release " + both[1].id() + " of cart in namespace shop is under way in nh-a, begun");
         staging.complete(new Verdict.Passed());
         production.complete(new Verdict.Passed());
-        ends(both[0], Outcome.RELEASED);
-        ends(both[1], Outcome.RELEASED);
+        assertEnds(both[0], Outcome.RELEASED);
+        assertEnds(both[1], Outcome.RELEASED);
         assertClean("cart:v2", "cart:v3");
     }
 
     @Test
-    void aThirdThatSupersedesTakesBackTheOneItSharesAClusterWithAndNotTheOther() {
-        ReleaseEngine process = rig.rollouts();
+    void supersedeRollsBackOnlyTheOverlappingRelease() {
+        ReleaseEngine process = rig.newEngine();
         Release[] both = both(process);
         rig.invariants.began("gd9-a", "cart");
 
         Release four = process.start(spec("cart:v4", "gd9-a"), rig, IfBusy.SUPERSEDE);
-        ends(both[0], Outcome.SUPERSEDED);
+        assertEnds(both[0], Outcome.SUPERSEDED);
         production.complete(new Verdict.Passed());
-        ends(four, Outcome.RELEASED);
+        assertEnds(four, Outcome.RELEASED);
         assertThat(both[1].result()).isNotDone();
         staging.complete(new Verdict.Passed());
-        ends(both[1], Outcome.RELEASED);
+        assertEnds(both[1], Outcome.RELEASED);
 
         rig.settled();
         rig.assertClean("gd9-a", "cart", "cart:v4", 4);
@@ -121,34 +121,36 @@ class SideBySideTest {
     }
 
     @Test
-    void afterTheProcessDiedEachGoesOnAndOneThatSupersedesTakesBackItsOwnAlone() {
-        ControllerProcess life = new ControllerProcess();
-        Release[] both = both(rig.rollouts(life));
-        life.die();
-        ReleaseEngine next = rig.rollouts();
+    void afterCrashOneReleaseIsSupersededAndTheOtherResumes() {
+        ControllerProcess controller = new ControllerProcess();
+        Release[] both = both(rig.rollouts(controller));
+        controller.die();
+        ReleaseEngine next = rig.newEngine();
         rig.invariants.began("nh-a", "cart");
 
         Release four = next.start(spec("cart:v4", "nh-a"), rig, IfBusy.SUPERSEDE);
         staging.complete(new Verdict.Passed());
-        ends(four, Outcome.RELEASED);
+        assertEnds(four, Outcome.RELEASED);
         Release two = next.start(spec("cart:v2", "gd9-a", "gd9-b"), rig, IfBusy.REFUSE);
         production.complete(new Verdict.Passed());
-        ends(two, Outcome.RELEASED);
+        assertEnds(two, Outcome.RELEASED);
 
         assertThat(two.id()).isEqualTo(both[0].id());
         assertClean("cart:v2", "cart:v4");
     }
 
     @Test
-    void aThirdThatSupersedesTwoThatNobodyDrivesTakesBothBack() {
-        ControllerProcess life = new ControllerProcess();
-        both(rig.rollouts(life));
-        life.die();
-        rig.invariants.began("cart");
+    void supersedeRollsBackTwoOwnerlessReleases() {
+        ControllerProcess controller = new ControllerProcess();
+        both(rig.rollouts(controller));
+        controller.die();
+        rig.invariants.releaseStarted("cart");
         staging.complete(new Verdict.Passed());
         production.complete(new Verdict.Passed());
 
-        ends(rig.rollouts().start(spec("cart:v4", "gd9-a", "gd9-b", "nh-a"), rig, IfBusy.SUPERSEDE), Outcome.RELEASED);
+        assertEnds(
+                rig.newEngine().start(spec("cart:v4", "gd9-a", "gd9-b", "nh-a"), rig, IfBusy.SUPERSEDE),
+                Outcome.RELEASED);
 
         assertClean("cart:v4", "cart:v4");
     }

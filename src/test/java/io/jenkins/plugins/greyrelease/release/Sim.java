@@ -51,7 +51,7 @@ public final class Sim {
     public final ImageBehaviours images = new ImageBehaviours();
     public final ControllerManager controllers;
     public final List<String> log = new ArrayList<>();
-    final Set<String> refused = new TreeSet<>();
+    final Set<String> rejected = new TreeSet<>();
     /** Transforms the snapshot before each decision, so that a test can hide data. */
     public UnaryOperator<AppSnapshot> lens = seen -> seen;
     /** Called after every write. */
@@ -178,7 +178,7 @@ public final class Sim {
     }
 
     /** Returns the restart count of each active pod, by UID. */
-    public Map<String, Integer> living() {
+    public Map<String, Integer> activePods() {
         return pods().stream()
                 .filter(PodState::active)
                 .collect(Collectors.toMap(
@@ -189,7 +189,7 @@ public final class Sim {
         return pods().stream().filter(PodState::active).filter(PodState::ready).count();
     }
 
-    AppSnapshot seen() {
+    AppSnapshot snapshot() {
         Set<String> serving = new TreeSet<>();
         for (EndpointSlice slice : api.list(Kind.ENDPOINT_SLICE, World.NS, null)) {
             slice.getEndpoints().stream()
@@ -205,14 +205,16 @@ public final class Sim {
                 api.list(Kind.HPA, World.NS, null),
                 List.of(),
                 AppRoutes.NONE,
-                refused,
+                rejected,
                 time.elapsed(),
                 progressedAt,
                 true,
                 "");
         int now = seen.stable().isEmpty()
                 ? 0
-                : DeploymentView.of(seen, new RolloutGoal.Hold(), terms).fresh().available();
+                : DeploymentView.of(seen, new RolloutGoal.Hold(), terms)
+                        .newPods()
+                        .available();
         if (now > best) {
             progressedAt = time.elapsed();
         }
@@ -221,30 +223,30 @@ public final class Sim {
     }
 
     public RolloutAction decide(RolloutGoal goal) {
-        return WorkloadStrategies.DEFAULT.next(seen(), goal, terms);
+        return WorkloadStrategies.DEFAULT.next(snapshot(), goal, terms);
     }
 
     /** Simulates a takeover by another process, which loses the in-memory state. */
-    public void crash(Duration away) {
-        time.advance(away);
-        refused.clear();
+    public void crash(Duration downtime) {
+        time.advance(downtime);
+        rejected.clear();
         progressedAt = time.elapsed();
     }
 
     /** Makes one decision, and executes a write as the engine would. */
     public RolloutAction step(RolloutGoal goal) {
-        RolloutAction move = decide(goal);
-        if (move instanceof RolloutAction.Write writes) {
+        RolloutAction action = decide(goal);
+        if (action instanceof RolloutAction.Write writes) {
             writes.calls().forEach(this::call);
         }
-        time.advance(Duration.ofMillis(move instanceof RolloutAction.Wait ? 150 : 20));
-        return move;
+        time.advance(Duration.ofMillis(action instanceof RolloutAction.Wait ? 150 : 20));
+        return action;
     }
 
     private void call(RolloutAction.Write write) {
         try {
             write(write);
-            log.add(time.elapsed().toMillis() + " " + write.why());
+            log.add(time.elapsed().toMillis() + " " + write.reason());
             progressedAt = time.elapsed();
             best = 0;
             afterWrite.run();
@@ -254,11 +256,11 @@ public final class Sim {
     }
 
     private void refuse(RolloutAction.Write write, KubeException answer) {
-        log.add(time.elapsed().toMillis() + " " + write.why() + " -> " + answer.reason());
+        log.add(time.elapsed().toMillis() + " " + write.reason() + " -> " + answer.reason());
         if (answer.reason() == KubeException.Reason.FORBIDDEN || answer.reason() == KubeException.Reason.INVALID) {
             assertThat(write).isInstanceOf(RolloutAction.Update.class);
             RolloutAction.Update<?> update = (RolloutAction.Update<?>) write;
-            refused.add(update.kind().named(update.object().getMetadata().getName()));
+            rejected.add(update.kind().named(update.object().getMetadata().getName()));
         } else {
             assertThat(answer.reason()).isIn(KubeException.Reason.CONFLICT, KubeException.Reason.NOT_FOUND);
         }
@@ -287,9 +289,9 @@ public final class Sim {
     /** Decides and executes actions until the goal is reached, fails or stops. */
     public RolloutAction drive(RolloutGoal goal) {
         for (int turn = 0; turn < 6000; turn++) {
-            RolloutAction move = step(goal);
-            if (!(move instanceof RolloutAction.Write) && !(move instanceof RolloutAction.Wait)) {
-                return move;
+            RolloutAction action = step(goal);
+            if (!(action instanceof RolloutAction.Write) && !(action instanceof RolloutAction.Wait)) {
+                return action;
             }
         }
         throw new AssertionError("no end towards " + goal + ", now " + decide(goal) + "\n" + tail());
@@ -302,15 +304,15 @@ public final class Sim {
     }
 
     /** Runs until a write whose description contains this text has been executed. */
-    public void until(RolloutGoal goal, String words) {
+    public void until(RolloutGoal goal, String text) {
         int from = log.size();
         for (int turn = 0; turn < 5000; turn++) {
             step(goal);
-            if (log.subList(from, log.size()).stream().anyMatch(line -> line.contains(words))) {
+            if (log.subList(from, log.size()).stream().anyMatch(line -> line.contains(text))) {
                 return;
             }
         }
-        throw new AssertionError("never '" + words + "', now " + decide(goal) + "\n" + tail());
+        throw new AssertionError("never '" + text + "', now " + decide(goal) + "\n" + tail());
     }
 
     public String tail() {
@@ -322,7 +324,7 @@ public final class Sim {
     }
 
     /** Returns a cluster whose canary has all pods and is about to be promoted. */
-    public static Sim whole(long seed, int replicas, String... history) {
+    public static Sim readyToPromote(long seed, int replicas, String... history) {
         Sim sim = new Sim(seed, replicas, history);
         sim.reach(new RolloutGoal.Grow(1, replicas));
         return sim;
@@ -351,7 +353,7 @@ public final class Sim {
                 .isEqualTo(image);
         assertThat(Workloads.replicas(stable)).isEqualTo(replicas);
         assertThat(stable.getStatus().getAvailableReplicas()).isEqualTo(replicas);
-        assertThat(living()).hasSize(replicas);
+        assertThat(activePods()).hasSize(replicas);
         assertThat(sets())
                 .as(this::tail)
                 .noneMatch(Workloads::isParked)

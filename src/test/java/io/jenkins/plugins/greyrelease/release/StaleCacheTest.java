@@ -24,18 +24,18 @@ class StaleCacheTest {
         Release release = rig.start(rig.specs("cart", Rig.rest())
                 .capacity(ReleaseSpec.Capacity.SURGE)
                 .build());
-        rig.untilSaid("from 0 to");
+        rig.untilLogged("from 0 to");
         FaultyCluster port = rig.ports.get("a");
         // The cache shows the batch as ready while the confirming live read is still in flight.
         port.begin(Fault.always(Fault.ANY, Fault.slow(Duration.ofSeconds(4))), Duration.ofSeconds(30));
-        rig.untilSaid("note on cart batch 1");
+        rig.untilLogged("note on cart batch 1");
         rig.time.advance(Duration.ofMillis(100));
         port.heal();
         port.stallWatches();
         rig.servers.get("a").scale(Rig.OWNER, Kind.DEPLOYMENT, Rig.NS, "cart", replicas);
         AtomicInteger calls = new AtomicInteger();
         // This fault never applies. It only counts the calls.
-        port.begin(Fault.always(call -> calls.incrementAndGet() < 0, Fault.serverError()));
+        port.start(Fault.always(call -> calls.incrementAndGet() < 0, Fault.serverError()));
 
         rig.time.runUntil(() -> calls.get() > 2000, rig.time.elapsed().plusMinutes(1));
 

@@ -19,7 +19,7 @@ import java.util.Map;
  * {@code kubectl get -o json} writes it. Pods are not stored; the controllers recreate them.
  */
 public final class StoredCluster {
-    private static final Path FOLDER = Path.of("src/test/resources/stored");
+    private static final Path DIRECTORY = Path.of("src/test/resources/stored");
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private StoredCluster() {}
@@ -30,7 +30,7 @@ public final class StoredCluster {
     }
 
     static JsonNode read(String file) throws IOException {
-        return JSON.readTree(FOLDER.resolve(file).toFile());
+        return JSON.readTree(DIRECTORY.resolve(file).toFile());
     }
 
     /** Like {@link #load(String, ApiServer)}, from a parsed list. */

@@ -42,7 +42,7 @@ final class StoredPhases {
         for (boolean back : new boolean[] {false, true}) {
             boolean died = true;
             for (int write = 1; died; write++) {
-                died = story(write, back, phases);
+                died = runUntilCrash(write, back, phases);
             }
         }
         // One line per object.
@@ -51,22 +51,22 @@ final class StoredPhases {
     }
 
     /** Runs a release whose process dies after this many writes, and returns whether it died. */
-    private static boolean story(int writes, boolean back, Map<String, ObjectNode> phases) {
+    private static boolean runUntilCrash(int writes, boolean back, Map<String, ObjectNode> phases) {
         Rig rig = rig();
-        ControllerProcess life = new ControllerProcess();
-        life.dieAt(call -> call.write() && STATE.contains(call.kind()), writes, ControllerProcess.Moment.AFTER);
-        Release release = rig.rollouts(life)
+        ControllerProcess process = new ControllerProcess();
+        process.dieAt(call -> call.write() && STATE.contains(call.kind()), writes, ControllerProcess.Moment.AFTER);
+        Release release = rig.rollouts(process)
                 .start(rig.specs("cart", Rig.pods(1), Rig.rest()).build(), rig, Releases.IfBusy.REFUSE);
         if (back) {
             rig.time.runUntil(
-                    () -> !rig.checks.isEmpty() || !life.alive(),
+                    () -> !rig.checks.isEmpty() || !process.alive(),
                     rig.time.elapsed().plus(Duration.ofHours(1)));
             release.command(Command.ROLL_BACK_NOW, "ops");
         }
         rig.time.runUntil(
-                () -> release.result().isDone() || !life.alive(),
+                () -> release.result().isDone() || !process.alive(),
                 rig.time.elapsed().plus(Duration.ofHours(1)));
-        if (life.alive()) {
+        if (process.alive()) {
             return false;
         }
         ApiServer server = rig.servers.get("gd9-a");

@@ -43,7 +43,7 @@ class StoredReleaseTest {
     }
 
     @Test
-    void oneThatReplacesPodsGoesOnWhereItStoodAndEnds() throws IOException {
+    void storedReplaceReleaseResumesAndCompletes() throws IOException {
         twoReleasesInTheirFirstBatch();
         Release release = resumed("cart");
         ReleaseResult result = rig.end(release);
@@ -56,14 +56,14 @@ class StoredReleaseTest {
     }
 
     @Test
-    void oneBesideAnAutoscalerGoesOnWhereItStoodAndEnds() throws IOException {
+    void storedAutoscaledReleaseResumesAndCompletes() throws IOException {
         twoReleasesInTheirFirstBatch();
         assertThat(rig.end(resumed("search")).outcome()).as(rig::tail).isEqualTo(Outcome.RELEASED);
         rig.assertClean("gd9-a", "search", SHOP + "search:7.0", 6);
     }
 
     @Test
-    void bothAreTakenBackToWhatRanBefore() throws IOException {
+    void storedReleasesCanBeRolledBack() throws IOException {
         twoReleasesInTheirFirstBatch();
         rig.judge = batch -> new CompletableFuture<>();
         Release cart = resumed("cart");
@@ -80,7 +80,7 @@ class StoredReleaseTest {
 
     /** In each phase the app has a misread file mode, and labels with hashes based on it. */
     @TestFactory
-    Stream<DynamicTest> oneThatDiedInAnyPhaseEndsAsItWouldHave() throws IOException {
+    Stream<DynamicTest> storedReleaseCompletesFromEveryPhase() throws IOException {
         return StoredCluster.read("phases.json").properties().stream()
                 .map(phase -> DynamicTest.dynamicTest(phase.getKey(), () -> {
                     rig = new Rig(1, "gd9-a");
@@ -99,7 +99,7 @@ class StoredReleaseTest {
      * one that was approved and is running.
      */
     @Test
-    void oneFromAManifestThatIsReadOtherwiseTodayGoesOnWithTheTemplateOfItsCanary() throws IOException {
+    void storedManifestReleaseResumesWithItsCanaryTemplate() throws IOException {
         StoredCluster.load("manifest/gd9-a.json", rig.servers.get("gd9-a"));
         rig.time.advance(Duration.ofMinutes(2));
         Deployment canary = rig.servers.get("gd9-a").get(Kind.DEPLOYMENT, Rig.NS, "cart-ryju3");
@@ -120,7 +120,7 @@ class StoredReleaseTest {
                 .clusters(List.of("gd9-a"))
                 .batches(Rig.pods(1), Rig.rest())
                 .change(new ReleaseSpec.Change.Manifest(
-                        "cart.yaml", asked, NewDeployment.asReadBefore(text, Rig.NS, "cart")))
+                        "cart.yaml", asked, NewDeployment.readLegacy(text, Rig.NS, "cart")))
                 .build();
 
         ReleaseResult result = rig.end(rig.start(spec));

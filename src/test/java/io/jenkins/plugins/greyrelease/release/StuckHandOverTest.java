@@ -25,7 +25,7 @@ class StuckHandOverTest {
         ReleaseSpec spec =
                 rig.specs("cart", Rig.pods(1), Rig.rest()).onFailure(onFailure).build();
         Release first = rig.start(spec);
-        rig.untilSaid(after);
+        rig.untilLogged(after);
         first.detach();
         rig.time.advance(Duration.ofSeconds(1));
         rig.images.get(A).set("cart:v2", ImageBehaviour.NORMAL.neverReady());
@@ -35,7 +35,7 @@ class StuckHandOverTest {
             rig.servers.get(A).scale(Rig.OWNER, Kind.DEPLOYMENT, Rig.NS, "cart", scaledTo);
         }
         rig.time.advance(Duration.ofMinutes(1));
-        return rig.again(spec);
+        return rig.rerun(spec);
     }
 
     private void rolledBack(Release release, int scaledTo) {
@@ -51,17 +51,17 @@ class StuckHandOverTest {
 
     @ParameterizedTest
     @CsvSource({"pause cart for, 0", "pause cart for, 8", "park replicaset, 0"})
-    void itFailsAtTheDeadlineAndRollsBack(String after, int scaledTo) {
+    void stuckHandOverFailsAtDeadlineAndRollsBack(String after, int scaledTo) {
         rolledBack(stuck(after, scaledTo, OnFailure.ROLLBACK), scaledTo);
 
-        assertThat(rig.said("made no progress")).as(rig::tail).isTrue();
+        assertThat(rig.hasLogged("made no progress")).as(rig::tail).isTrue();
     }
 
     @ParameterizedTest
     @CsvSource({"pause cart for, 0", "pause cart for, 8", "park replicaset, 0"})
-    void aPersonCanRollItBack(String after, int scaledTo) {
+    void stuckHandOverCanBeRolledBackByCommand(String after, int scaledTo) {
         Release release = stuck(after, scaledTo, OnFailure.PAUSE);
-        rig.untilSaid("made no progress");
+        rig.untilLogged("made no progress");
 
         release.command(Command.ROLL_BACK_NOW, "alice");
 

@@ -22,20 +22,20 @@ class SupersedeTest {
     private static final String IN_BATCH_2 = "(batch 2)";
 
     private final Rig rig = new Rig(30, "gd9-a", "gd9-b").app("cart", 4).settled();
-    private final ControllerProcess life = new ControllerProcess();
-    private final List<ReleaseEvent> heard = new ArrayList<>();
+    private final ControllerProcess process = new ControllerProcess();
+    private final List<ReleaseEvent> newerEvents = new ArrayList<>();
 
     private Specs version(String image) {
         return rig.specs("cart", Rig.pods(1), Rig.pods(2), Rig.rest()).image(image);
     }
 
     private Release newer(String image, IfBusy ifBusy) {
-        rig.invariants.began("cart");
+        rig.invariants.releaseStarted("cart");
         return rig.start(version(image).build(), ifBusy);
     }
 
     /** Returns hooks that collect the newer release's events separately from the older one's. */
-    private ReleaseHooks ears() {
+    private ReleaseHooks recordingHooks() {
         return new ReleaseHooks() {
             @Override
             public CompletableFuture<Verdict> check(BatchReport batch) {
@@ -44,16 +44,16 @@ class SupersedeTest {
 
             @Override
             public void event(ReleaseEvent event) {
-                heard.add(event);
+                newerEvents.add(event);
                 if (event.kind() == ReleaseEvent.Kind.STARTED) {
-                    rig.invariants.began("cart");
+                    rig.invariants.releaseStarted("cart");
                 }
                 rig.event(event);
             }
         };
     }
 
-    private void ends(Release release, Outcome outcome, String image) {
+    private void assertEnds(Release release, Outcome outcome, String image) {
         assertThat(rig.end(release).outcome()).as(rig::tail).isEqualTo(outcome);
         rig.settled();
         rig.assertClean("gd9-a", "cart", image, 4);
@@ -65,9 +65,9 @@ class SupersedeTest {
     @Scenario("a new image (v3) while v2 is in batch 2")
     void aNewerVersionTakesOverInTheSameProcess(Spread spread) {
         Release v2 = rig.start(version("cart:v2").spread(spread).build());
-        rig.untilSaid(IN_BATCH_2);
+        rig.untilLogged(IN_BATCH_2);
         Release v3 = newer("cart:v3", IfBusy.SUPERSEDE);
-        ends(v3, Outcome.RELEASED, "cart:v3");
+        assertEnds(v3, Outcome.RELEASED, "cart:v3");
         assertThat(rig.end(v2).outcome()).isEqualTo(Outcome.SUPERSEDED);
         assertThat(rig.end(v2).reason()).contains("newer release");
     }
@@ -75,10 +75,10 @@ class SupersedeTest {
     @Test
     void theNewestOfThreeIsReleased() {
         Release v2 = rig.start(version("cart:v2").build());
-        rig.untilSaid(IN_BATCH_2);
+        rig.untilLogged(IN_BATCH_2);
         Release v3 = newer("cart:v3", IfBusy.SUPERSEDE);
         Release v4 = newer("cart:v4", IfBusy.SUPERSEDE);
-        ends(v4, Outcome.RELEASED, "cart:v4");
+        assertEnds(v4, Outcome.RELEASED, "cart:v4");
         assertThat(rig.end(v2).outcome()).isEqualTo(Outcome.SUPERSEDED);
         assertThat(rig.end(v3).outcome()).isEqualTo(Outcome.REFUSED);
         assertThat(rig.end(v3).reason()).contains("a newer release").contains("before anything was changed");
@@ -97,30 +97,31 @@ class SupersedeTest {
             })
     @Scenario("a new image (v3) while v2 is in batch 2")
     void aNewerVersionTakesOverFromAProcessThatDied(String moment) {
-        Release v2 = rig.rollouts(life).start(version("cart:v2").build(), rig, IfBusy.REFUSE);
+        Release v2 = rig.rollouts(process).start(version("cart:v2").build(), rig, IfBusy.REFUSE);
         if (moment.equals("ROLLING_BACK")) {
-            rig.untilSaid("BATCH_REACHED gd9-b batch 1");
+            rig.untilLogged("BATCH_REACHED gd9-b batch 1");
             v2.command(Command.ROLL_BACK_NOW, "alice");
         }
-        rig.untilSaid(moment);
-        life.die();
-        Release v3 = rig.rollouts().start(version("cart:v3").build(), ears(), IfBusy.SUPERSEDE);
-        ends(v3, Outcome.RELEASED, "cart:v3");
-        assertThat(heard)
+        rig.untilLogged(moment);
+        process.die();
+        Release v3 = rig.newEngine().start(version("cart:v3").build(), recordingHooks(), IfBusy.SUPERSEDE);
+        assertEnds(v3, Outcome.RELEASED, "cart:v3");
+        assertThat(newerEvents)
                 .extracting(ReleaseEvent::kind)
                 .containsOnlyOnce(ReleaseEvent.Kind.SUPERSEDING, ReleaseEvent.Kind.STARTED, ReleaseEvent.Kind.ENDED)
                 .doesNotContain(ReleaseEvent.Kind.ROLLING_BACK);
-        assertThat(rig.said("superseded release: ")).isTrue();
+        assertThat(rig.hasLogged("superseded release: ")).isTrue();
     }
 
     @Test
-    void theOneBeforeIsTakenBackInItsOwnClustersWhateverTheNewerOneNames() {
+    void supersededReleaseIsRolledBackInAllOfItsClusters() {
         // The first batch is one pod in gd9-a, and its check approves the second batch in both clusters.
         rig.invariants.permit("gd9-b", "cart", 2);
-        rig.rollouts(life).start(version("cart:v2").spread(Spread.EVEN).build(), rig, IfBusy.REFUSE);
-        rig.untilSaid("BATCH_REACHED gd9-b batch 2");
-        life.die();
-        Release v3 = rig.rollouts().start(version("cart:v3").clusters("gd9-a").build(), ears(), IfBusy.SUPERSEDE);
+        rig.rollouts(process).start(version("cart:v2").spread(Spread.EVEN).build(), rig, IfBusy.REFUSE);
+        rig.untilLogged("BATCH_REACHED gd9-b batch 2");
+        process.die();
+        Release v3 =
+                rig.newEngine().start(version("cart:v3").clusters("gd9-a").build(), recordingHooks(), IfBusy.SUPERSEDE);
         assertThat(rig.end(v3).outcome()).as(rig::tail).isEqualTo(Outcome.RELEASED);
         rig.settled();
         rig.assertClean("gd9-a", "cart", "cart:v3", 4);
@@ -128,28 +129,31 @@ class SupersedeTest {
     }
 
     @Test
-    void howTheOneBeforeKeptCapacityIsNotWhatTheNewerOneAsksFor() {
-        rig.rollouts(life).start(version("cart:v2").build(), rig, IfBusy.REFUSE);
-        rig.untilSaid("BATCH_REACHED gd9-a batch 2");
-        life.die();
-        Release v3 = rig.rollouts()
-                .start(version("cart:v3").capacity(ReleaseSpec.Capacity.SURGE).build(), ears(), IfBusy.SUPERSEDE);
-        ends(v3, Outcome.RELEASED, "cart:v3");
+    void supersedeWorksWithDifferentCapacityMode() {
+        rig.rollouts(process).start(version("cart:v2").build(), rig, IfBusy.REFUSE);
+        rig.untilLogged("BATCH_REACHED gd9-a batch 2");
+        process.die();
+        Release v3 = rig.newEngine()
+                .start(
+                        version("cart:v3").capacity(ReleaseSpec.Capacity.SURGE).build(),
+                        recordingHooks(),
+                        IfBusy.SUPERSEDE);
+        assertEnds(v3, Outcome.RELEASED, "cart:v3");
     }
 
     @Test
-    void aReleaseThatHasNoIdYetIsInTheWayToo() {
-        var rollouts = rig.rollouts();
-        Release first = rollouts.start(version("cart:v2").build(), rig, IfBusy.REFUSE);
-        Release second = rollouts.start(version("cart:v3").build(), rig, IfBusy.REFUSE);
+    void releaseStillInPreflightBlocksAnother() {
+        var engine = rig.newEngine();
+        Release first = engine.start(version("cart:v2").build(), rig, IfBusy.REFUSE);
+        Release second = engine.start(version("cart:v3").build(), rig, IfBusy.REFUSE);
         assertThat(rig.end(second).reason()).startsWith("a release of cart in namespace ");
-        ends(first, Outcome.RELEASED, "cart:v2");
+        assertEnds(first, Outcome.RELEASED, "cart:v2");
     }
 
     @Test
-    void withoutSupersedeTheChoicesAreSaid() {
-        Release v2 = rig.rollouts().start(version("cart:v2").build(), rig, IfBusy.REFUSE);
-        rig.untilSaid(IN_BATCH_2);
+    void rejectionWithoutSupersedeListsOptions() {
+        Release v2 = rig.newEngine().start(version("cart:v2").build(), rig, IfBusy.REFUSE);
+        rig.untilLogged(IN_BATCH_2);
         ReleaseResult refused = rig.end(rig.start(version("cart:v3").build()));
         assertThat(refused.outcome()).isEqualTo(Outcome.REFUSED);
         assertThat(refused.reason())
@@ -158,20 +162,20 @@ class SupersedeTest {
                 .contains("Wait for its end")
                 .contains("grey rollback --app shop/cart")
                 .contains("supersede: true (grey run --supersede)");
-        ends(v2, Outcome.RELEASED, "cart:v2");
+        assertEnds(v2, Outcome.RELEASED, "cart:v2");
     }
 
     @Test
     @Scenario("v1 again while v2 is in batch 2")
     void askingForTheVersionBeforeIsARollback() {
-        rig.rollouts(life).start(version("cart:v2").build(), rig, IfBusy.REFUSE);
-        rig.untilSaid(IN_BATCH_2);
-        life.die();
+        rig.rollouts(process).start(version("cart:v2").build(), rig, IfBusy.REFUSE);
+        rig.untilLogged(IN_BATCH_2);
+        process.die();
         ReleaseResult refused = rig.end(rig.start(version("cart:v1").build()));
         assertThat(refused.outcome()).isEqualTo(Outcome.REFUSED);
         assertThat(refused.reason()).contains("the version that ran before").contains("roll that release back");
         Release v1 = rig.start(version("cart:v1").build(), IfBusy.SUPERSEDE);
-        ends(v1, Outcome.RELEASED, "cart:v1");
+        assertEnds(v1, Outcome.RELEASED, "cart:v1");
         assertThat(rig.end(v1).reason()).contains("nothing to release");
     }
 
@@ -179,55 +183,55 @@ class SupersedeTest {
     @Scenario("v1 again while v2 is in batch 2")
     void askingForTheVersionBeforeInTheSameProcessIsARollbackToo() {
         Release v2 = rig.start(version("cart:v2").build());
-        rig.untilSaid(IN_BATCH_2);
-        ends(rig.start(version("cart:v1").build(), IfBusy.SUPERSEDE), Outcome.RELEASED, "cart:v1");
+        rig.untilLogged(IN_BATCH_2);
+        assertEnds(rig.start(version("cart:v1").build(), IfBusy.SUPERSEDE), Outcome.RELEASED, "cart:v1");
         assertThat(rig.end(v2).outcome()).isEqualTo(Outcome.SUPERSEDED);
     }
 
     @Test
     @Scenario("v3 fails and v2 comes back")
     void aThirdVersionThatFailsLeavesTheSecond() {
-        ends(rig.start(version("cart:v2").build()), Outcome.RELEASED, "cart:v2");
+        assertEnds(rig.start(version("cart:v2").build()), Outcome.RELEASED, "cart:v2");
         rig.judge = batch -> CompletableFuture.completedFuture(
                 batch.places().get(0).cluster().equals("gd9-b") && batch.batch() == 2
                         ? new Verdict.Rejected("errors")
                         : new Verdict.Passed());
-        ends(newer("cart:v3", IfBusy.REFUSE), Outcome.ROLLED_BACK, "cart:v2");
+        assertEnds(newer("cart:v3", IfBusy.REFUSE), Outcome.ROLLED_BACK, "cart:v2");
     }
 
     @Test
     @Scenario("v3 fails and v2 comes back")
     void aThirdVersionThatSupersededTheSecondLeavesTheFirstWhenItFails() {
         Release v2 = rig.start(version("cart:v2").build());
-        rig.untilSaid(IN_BATCH_2);
+        rig.untilLogged(IN_BATCH_2);
         rig.judge = batch -> CompletableFuture.completedFuture(new Verdict.Rejected("errors"));
-        ends(newer("cart:v3", IfBusy.SUPERSEDE), Outcome.ROLLED_BACK, "cart:v1");
+        assertEnds(newer("cart:v3", IfBusy.SUPERSEDE), Outcome.ROLLED_BACK, "cart:v1");
         rig.judge = batch -> CompletableFuture.completedFuture(new Verdict.Passed());
-        ends(newer("cart:v2", IfBusy.REFUSE), Outcome.RELEASED, "cart:v2");
+        assertEnds(newer("cart:v2", IfBusy.REFUSE), Outcome.RELEASED, "cart:v2");
         assertThat(rig.end(v2).outcome()).isEqualTo(Outcome.SUPERSEDED);
     }
 
     @Test
     void theSameReleaseDoesNotSupersedeItself() {
         Release v2 = rig.start(version("cart:v2").build());
-        rig.untilSaid(IN_BATCH_2);
+        rig.untilLogged(IN_BATCH_2);
         ReleaseResult refused = rig.end(rig.start(version("cart:v2").build(), IfBusy.SUPERSEDE));
         assertThat(refused.outcome()).isEqualTo(Outcome.REFUSED);
         assertThat(refused.reason()).startsWith("release " + v2.id()).contains("this very version and plan");
-        ends(v2, Outcome.RELEASED, "cart:v2");
+        assertEnds(v2, Outcome.RELEASED, "cart:v2");
     }
 
     @Test
-    void whoStopsTheNewerOneWhileItWaitsEndsItBeforeItBegins() {
-        rig.rollouts(life).start(version("cart:v2").build(), rig, IfBusy.REFUSE);
-        rig.untilSaid(IN_BATCH_2);
-        life.die();
-        Release v3 = rig.rollouts().start(version("cart:v3").build(), ears(), IfBusy.SUPERSEDE);
-        rig.untilSaid("SUPERSEDING");
+    void abortingWaitingNewerReleaseEndsItBeforeItStarts() {
+        rig.rollouts(process).start(version("cart:v2").build(), rig, IfBusy.REFUSE);
+        rig.untilLogged(IN_BATCH_2);
+        process.die();
+        Release v3 = rig.newEngine().start(version("cart:v3").build(), recordingHooks(), IfBusy.SUPERSEDE);
+        rig.untilLogged("SUPERSEDING");
         assertThat(v3.status()).contains("rolls the release before it back");
         CompletableFuture<String> answer = v3.command(Command.ABORT, "alice");
         rig.until(answer::isDone);
         assertThat(answer.join()).contains("rolled back to its end").contains("ends before it begins");
-        ends(v3, Outcome.REFUSED, "cart:v1");
+        assertEnds(v3, Outcome.REFUSED, "cart:v1");
     }
 }

@@ -89,7 +89,7 @@ public final class TermsLike {
                 surgeLimits,
                 minReady,
                 base.maxReplicas(),
-                base.expects(),
+                base.expectedHash(),
                 base.applied(),
                 base.podLimits(),
                 base.timing().withProgressDeadline(progressDeadline),

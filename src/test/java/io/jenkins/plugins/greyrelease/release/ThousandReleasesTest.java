@@ -27,9 +27,9 @@ class ThousandReleasesTest {
     private final Rig rig = new Rig(1000, new Simulate(RELEASES / 20 + 6, 3, "64", "256Gi"), "c1", "c2", "c3");
 
     private final SplittableRandom random = new SplittableRandom(1000);
-    private int left = RELEASES;
+    private int remaining = RELEASES;
     private int atFirstCheck;
-    private int mostThreads;
+    private int maxThreads;
 
     /** @param bad whether the new image never becomes ready */
     private record App(String name, List<String> clusters, boolean bad) {}
@@ -54,22 +54,22 @@ class ThousandReleasesTest {
         }
         rig.settled();
         int threads = process.activeCount();
-        Duration begun = rig.time.elapsed();
+        Duration startedAt = rig.time.elapsed();
         List<Release> releases = apps.stream().map(app -> rig.start(spec(app))).toList();
-        releases.forEach(each -> each.result().thenRun(() -> left--));
+        releases.forEach(each -> each.result().thenRun(() -> remaining--));
         rig.judge = batch -> {
-            atFirstCheck = atFirstCheck == 0 ? left : atFirstCheck;
-            mostThreads = Math.max(mostThreads, process.activeCount());
+            atFirstCheck = atFirstCheck == 0 ? remaining : atFirstCheck;
+            maxThreads = Math.max(maxThreads, process.activeCount());
             return CompletableFuture.completedFuture(new Verdict.Passed());
         };
-        rig.until(() -> left == 0);
+        rig.until(() -> remaining == 0);
         for (int i = 0; i < RELEASES; i++) {
-            endedRight(apps.get(i), releases.get(i).result().join());
+            assertEnded(apps.get(i), releases.get(i).result().join());
         }
         assertThat(atFirstCheck)
                 .as("under way when the first batch was checked")
                 .isEqualTo(RELEASES);
-        assertThat(mostThreads).isEqualTo(threads);
+        assertThat(maxThreads).isEqualTo(threads);
         int places = apps.stream().mapToInt(app -> app.clusters().size()).sum();
         System.out.printf(
                 "%d releases in %d places, %d with a bad image: %s of virtual time, %d events, %d threads before and at"
@@ -77,10 +77,10 @@ class ThousandReleasesTest {
                 RELEASES,
                 places,
                 apps.stream().filter(App::bad).count(),
-                rig.time.elapsed().minus(begun),
+                rig.time.elapsed().minus(startedAt),
                 rig.time.executed(),
                 threads,
-                mostThreads);
+                maxThreads);
     }
 
     private App create(String name) {
@@ -109,7 +109,7 @@ class ThousandReleasesTest {
                 .build();
     }
 
-    private void endedRight(App app, ReleaseResult result) {
+    private void assertEnded(App app, ReleaseResult result) {
         assertThat(result.outcome()).as(app::toString).isEqualTo(app.bad() ? Outcome.ROLLED_BACK : Outcome.RELEASED);
         assertThat(result.clusters())
                 .extracting(ReleaseResult.ClusterResult::ended)

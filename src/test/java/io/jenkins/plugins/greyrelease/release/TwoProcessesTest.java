@@ -25,7 +25,7 @@ class TwoProcessesTest {
     private final Rig rig = new Rig(60, "gd9-a", "gd9-b").app("cart", 3).settled();
     private final ReleaseSpec spec = rig.specs("cart", Rig.pods(1), Rig.rest()).build();
     /** The first process's connections to the clusters. */
-    private final Map<String, FaultyCluster> lines = new LinkedHashMap<>();
+    private final Map<String, FaultyCluster> connections = new LinkedHashMap<>();
 
     private Release first() {
         rig.judge = batch -> {
@@ -33,11 +33,11 @@ class TwoProcessesTest {
             rig.time.after(Duration.ofSeconds(20), () -> verdict.complete(new Verdict.Passed()));
             return verdict;
         };
-        rig.servers.keySet().forEach(name -> lines.put(name, rig.port(name)));
-        return rig.rollouts(rig.time, lines::get).start(spec, rig, IfBusy.REFUSE);
+        rig.servers.keySet().forEach(name -> connections.put(name, rig.port(name)));
+        return rig.rollouts(rig.time, connections::get).start(spec, rig, IfBusy.REFUSE);
     }
 
-    private void ends(Release release, Outcome outcome, String image) {
+    private void assertEnds(Release release, Outcome outcome, String image) {
         assertThat(rig.end(release).outcome()).as(rig::tail).isEqualTo(outcome);
         rig.settled();
         rig.assertClean("gd9-a", "cart", image, 3);
@@ -53,14 +53,14 @@ class TwoProcessesTest {
                 "pause cart for the hand-over",
                 "CLUSTER_DONE gd9-a"
             })
-    void whoLosesItsConnectionIsSucceededAndWritesNoMoreWhenItComesBack(String moment) {
+    void disconnectedOwnerIsReplacedAndStopsAfterReconnecting(String moment) {
         Release first = first();
-        rig.untilSaid(moment);
-        lines.values().forEach(FaultyCluster::down);
+        rig.untilLogged(moment);
+        connections.values().forEach(FaultyCluster::down);
         Release second = rig.start(spec);
         rig.time.advance(Duration.ofSeconds(45));
-        lines.values().forEach(FaultyCluster::up);
-        ends(second, Outcome.RELEASED, "cart:v2");
+        connections.values().forEach(FaultyCluster::up);
+        assertEnds(second, Outcome.RELEASED, "cart:v2");
         ReleaseResult given = rig.end(first);
         assertThat(given.outcome()).as(rig::tail).isIn(Outcome.OPEN, Outcome.RELEASED);
         if (given.outcome() == Outcome.OPEN) {
@@ -74,24 +74,24 @@ class TwoProcessesTest {
     @Scenario("two controllers that release the same app")
     void aSecondProcessWithTheSameReleaseWaitsForTheFirst() {
         Release first = first();
-        rig.untilSaid("BATCH_REACHED gd9-a batch 1");
+        rig.untilLogged("BATCH_REACHED gd9-a batch 1");
         Release second = rig.start(spec);
         rig.time.advance(Duration.ofSeconds(40));
         assertThat(second.status()).contains("waiting until test/");
         assertThat(rig.end(first).outcome()).as(rig::tail).isEqualTo(Outcome.RELEASED);
-        ends(second, Outcome.RELEASED, "cart:v2");
+        assertEnds(second, Outcome.RELEASED, "cart:v2");
     }
 
     @Test
     @Scenario("two controllers that release the same app")
     void aSecondProcessWithAnotherVersionIsRefused() {
         Release first = first();
-        rig.untilSaid("BATCH_REACHED gd9-a batch 1");
+        rig.untilLogged("BATCH_REACHED gd9-a batch 1");
         ReleaseResult refused = rig.end(rig.start(
                 rig.specs("cart", Rig.pods(1), Rig.rest()).image("cart:v3").build()));
         assertThat(refused.outcome()).isEqualTo(Outcome.REFUSED);
         assertThat(refused.reason()).contains("release " + first.id() + " of cart is under way");
-        ends(first, Outcome.RELEASED, "cart:v2");
+        assertEnds(first, Outcome.RELEASED, "cart:v2");
     }
 
     @Test
@@ -100,14 +100,14 @@ class TwoProcessesTest {
         Release first = first();
         Release second = rig.start(spec);
         assertThat(rig.end(first).outcome()).as(rig::tail).isEqualTo(Outcome.RELEASED);
-        ends(second, Outcome.RELEASED, "cart:v2");
+        assertEnds(second, Outcome.RELEASED, "cart:v2");
     }
 
     @Test
     @Scenario("two controllers that release the same app")
     void ofTwoVersionsThatBeginAtTheSameMomentOneIsReleasedAndTheOtherIsToldWhoWasFirst() {
         Release first = first();
-        Release second = rig.rollouts()
+        Release second = rig.newEngine()
                 .start(
                         rig.specs("cart", Rig.pods(1), Rig.rest())
                                 .image("cart:v3")
@@ -124,15 +124,15 @@ class TwoProcessesTest {
         assertThat(refused.clusters())
                 .extracting(ReleaseResult.ClusterResult::ended)
                 .containsOnly(ReleaseResult.Ended.UNTOUCHED);
-        ends(firstWon ? first : second, Outcome.RELEASED, firstWon ? "cart:v2" : "cart:v3");
+        assertEnds(firstWon ? first : second, Outcome.RELEASED, firstWon ? "cart:v2" : "cart:v3");
     }
 
     @Test
     void aTemplateThatItsOwnerChangesBeforeTheClustersTurnIsNotOverwritten() {
         Release release = first();
-        rig.untilSaid("BATCH_REACHED gd9-a batch 1");
+        rig.untilLogged("BATCH_REACHED gd9-a batch 1");
         rig.setImage("gd9-b", "cart", "cart:hotfix");
-        rig.untilSaid("PAUSED gd9-b somebody changed the pod template");
+        rig.untilLogged("PAUSED gd9-b somebody changed the pod template");
         rig.time.advance(Duration.ofMinutes(10));
         release.command(Release.Command.ROLL_BACK_NOW, "alice");
         assertThat(rig.end(release).outcome()).as(rig::tail).isEqualTo(Outcome.ROLLED_BACK);
@@ -145,7 +145,7 @@ class TwoProcessesTest {
     @Scenario("lease stolen")
     void whoseLeaseIsStolenStopsAndSaysWhoHasIt() {
         Release first = first();
-        rig.untilSaid("BATCH_REACHED gd9-a batch 1");
+        rig.untilLogged("BATCH_REACHED gd9-a batch 1");
         rig.servers
                 .get("gd9-a")
                 .update(
@@ -159,15 +159,15 @@ class TwoProcessesTest {
         ReleaseResult open = rig.end(first);
         assertThat(open.outcome()).isEqualTo(Outcome.OPEN);
         assertThat(open.reason()).contains("thief").contains("run it again");
-        ends(rig.start(spec), Outcome.RELEASED, "cart:v2");
+        assertEnds(rig.start(spec), Outcome.RELEASED, "cart:v2");
     }
 
     @Test
-    void aLeaseThatSomebodyDeletedIsMadeAgainAndTheReleaseGoesOn() {
+    void deletedLeaseIsRecreatedAndReleaseContinues() {
         Release first = first();
-        rig.untilSaid("BATCH_REACHED gd9-a batch 1");
+        rig.untilLogged("BATCH_REACHED gd9-a batch 1");
         rig.servers.get("gd9-a").delete("somebody", Kind.LEASE, Rig.NS, "grey-release-cart", DeleteOptions.BACKGROUND);
-        ends(first, Outcome.RELEASED, "cart:v2");
+        assertEnds(first, Outcome.RELEASED, "cart:v2");
     }
 
     @ParameterizedTest
@@ -175,16 +175,16 @@ class TwoProcessesTest {
     @Scenario("clock of the controller an hour wrong")
     void aControllerWhoseClockIsAnHourWrongReleasesAndIsSucceeded(long seconds) {
         SkewedClock wrong = new SkewedClock(rig.time, Duration.ofSeconds(seconds), 1);
-        ControllerProcess life = new ControllerProcess();
-        rig.rollouts(life.scheduler(wrong), name -> life.cluster(rig.ports.get(name)))
+        ControllerProcess process = new ControllerProcess();
+        rig.rollouts(process.scheduler(wrong), name -> process.cluster(rig.ports.get(name)))
                 .start(spec, rig, IfBusy.REFUSE);
-        rig.untilSaid("BATCH_REACHED gd9-a batch 1");
-        life.die();
+        rig.untilLogged("BATCH_REACHED gd9-a batch 1");
+        process.die();
         Duration died = rig.time.elapsed();
-        Release second = rig.again(spec);
-        rig.untilSaid("raise the epoch");
+        Release second = rig.rerun(spec);
+        rig.untilLogged("raise the epoch");
         assertThat(rig.time.elapsed().minus(died)).isBetween(Duration.ofSeconds(30), Duration.ofSeconds(40));
-        ends(second, Outcome.RELEASED, "cart:v2");
+        assertEnds(second, Outcome.RELEASED, "cart:v2");
     }
 
     @Test
@@ -198,12 +198,12 @@ class TwoProcessesTest {
         // This clock renews the Lease every 40 s instead of every 10 s.
         SkewedClock slow = new SkewedClock(rig.time, Duration.ZERO, 0.25);
         Release first = rig.rollouts(slow, rig.ports::get).start(spec, rig, IfBusy.REFUSE);
-        rig.untilSaid("BATCH_REACHED gd9-a batch 1");
+        rig.untilLogged("BATCH_REACHED gd9-a batch 1");
         Release second = rig.start(spec);
         ReleaseResult open = rig.end(first);
         assertThat(open.outcome()).as(rig::tail).isEqualTo(Outcome.OPEN);
         assertThat(open.reason()).contains("another process drives");
-        ends(second, Outcome.RELEASED, "cart:v2");
+        assertEnds(second, Outcome.RELEASED, "cart:v2");
     }
 
     @Test
@@ -214,13 +214,13 @@ class TwoProcessesTest {
             ReleaseSpec same = again.specs("cart", Rig.pods(1), Rig.rest()).build();
             ControllerProcess one = new ControllerProcess();
             again.rollouts(one).start(same, again, IfBusy.REFUSE);
-            again.untilSaid("(batch 2)");
+            again.untilLogged("(batch 2)");
             one.die();
             ControllerProcess two = new ControllerProcess();
             again.rollouts(two).start(same, again, IfBusy.REFUSE);
             again.time.advance(Duration.ofSeconds(delay));
             two.die();
-            assertThat(again.end(again.again(same)).outcome()).as(again::tail).isEqualTo(Outcome.RELEASED);
+            assertThat(again.end(again.rerun(same)).outcome()).as(again::tail).isEqualTo(Outcome.RELEASED);
             again.settled();
             again.assertClean("gd9-a", "cart", "cart:v2", 3);
             again.assertClean("gd9-b", "cart", "cart:v2", 3);
@@ -230,14 +230,14 @@ class TwoProcessesTest {
     @Test
     @Scenario("killed while the block runs")
     void aCheckThatWasRunningWhenTheProcessWasKilledIsAskedAgain() {
-        ControllerProcess life = new ControllerProcess();
+        ControllerProcess process = new ControllerProcess();
         rig.judge = batch -> new CompletableFuture<>();
-        rig.rollouts(life).start(spec, rig, IfBusy.REFUSE);
+        rig.rollouts(process).start(spec, rig, IfBusy.REFUSE);
         rig.until(() -> rig.checks.size() == 1);
         rig.time.advance(Duration.ofMinutes(1));
-        life.die();
+        process.die();
         rig.judge = batch -> CompletableFuture.completedFuture(new Verdict.Passed());
-        ends(rig.again(spec), Outcome.RELEASED, "cart:v2");
+        assertEnds(rig.rerun(spec), Outcome.RELEASED, "cart:v2");
         assertThat(rig.checks).hasSize(5);
         assertThat(rig.checks.get(1)).isEqualTo(rig.checks.get(0));
     }

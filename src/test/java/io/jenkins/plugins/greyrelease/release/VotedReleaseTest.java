@@ -48,7 +48,7 @@ class VotedReleaseTest {
     private final class Poll {
         private final Desk desk = new Desk(rig.time).jira(jira);
         private final CompletableFuture<Verdict> verdict = new CompletableFuture<>();
-        private final Set<String> given = new TreeSet<>();
+        private final Set<String> approvers = new TreeSet<>();
         private ApprovalRun run;
 
         Poll(BatchReport batch) {
@@ -70,21 +70,21 @@ class VotedReleaseTest {
                     .filteredOn(line ->
                             line.startsWith("the last check: batch " + (batch.batch() - 1) + " in gd9-a passed"))
                     .hasSize(batch.batch() == 1 ? 0 : 1);
-            desk.onKept = (record, news) -> release.approval(ApprovalNotes.note(record, news));
+            desk.onStored = (record, change) -> release.approval(ApprovalNotes.note(record, change));
             pages.add(desk.ballot);
-            begin(desk.run(TWO));
+            start(desk.run(TWO));
             int events = random.nextInt(8);
             for (int i = 1; i <= events; i++) {
-                rig.time.after(Duration.ofSeconds(7L * i), this::something);
+                rig.time.after(Duration.ofSeconds(7L * i), this::randomAction);
             }
-            rig.time.after(Duration.ofSeconds(7L * events + 60), this::enough);
+            rig.time.after(Duration.ofSeconds(7L * events + 60), this::reachQuorum);
         }
 
-        private void begin(ApprovalRun begins) {
-            run = begins;
-            begins.start()
+        private void start(ApprovalRun newRun) {
+            run = newRun;
+            newRun.start()
                     .thenAccept(end -> {
-                        if (begins == run) {
+                        if (newRun == run) {
                             ended(end.status());
                         }
                     })
@@ -96,7 +96,7 @@ class VotedReleaseTest {
 
         private void ended(Status status) {
             if (status == Status.SUCCESS) {
-                assertThat(given.stream().filter(who -> desk.people.isOneOf(who, List.of("ops"))))
+                assertThat(approvers.stream().filter(user -> desk.people.isOneOf(user, List.of("ops"))))
                         .as("who approved %s", desk.ballot)
                         .hasSizeGreaterThanOrEqualTo(2);
                 verdict.complete(new Verdict.Passed());
@@ -105,27 +105,27 @@ class VotedReleaseTest {
             }
         }
 
-        private void something() {
-            String who = NAMES.get(random.nextInt(NAMES.size()));
+        private void randomAction() {
+            String user = NAMES.get(random.nextInt(NAMES.size()));
             switch (random.nextInt(11)) {
-                case 0 -> desk.people.groups.remove(who);
-                case 1 -> desk.people.group("ops", who);
-                case 2 -> begin(desk.restarted(TWO));
-                case 3, 4 -> votes(who, pages.get(random.nextInt(pages.size())));
-                case 5, 6 -> moves(who, "Approved");
-                case 7 -> moves(who, "Open");
-                default -> votes(who, desk.ballot);
+                case 0 -> desk.people.groups.remove(user);
+                case 1 -> desk.people.group("ops", user);
+                case 2 -> start(desk.restarted(TWO));
+                case 3, 4 -> votes(user, pages.get(random.nextInt(pages.size())));
+                case 5, 6 -> transitionTicket(user, "Approved");
+                case 7 -> transitionTicket(user, "Open");
+                default -> votes(user, desk.ballot);
             }
         }
 
-        private void enough() {
+        private void reachQuorum() {
             desk.people.group("ops", "alice", "bob");
             votes("alice", desk.ballot);
-            moves("bob", "Approved");
+            transitionTicket("bob", "Approved");
         }
 
         /** A transition counts as approval only if the ticket already shows the current batch. */
-        private void moves(String who, String status) {
+        private void transitionTicket(String user, String status) {
             if (verdict.isDone()) {
                 // The next batch's poll accounts for transitions that affect it.
                 return;
@@ -133,22 +133,22 @@ class VotedReleaseTest {
             boolean shows = jira.comments("CHG-1").stream().anyMatch(comment -> comment.path("body")
                     .asText()
                     .contains("[" + run.approval().code() + "]"));
-            if (shows && status.equals("Approved") && may(who)) {
-                given.add(who);
+            if (shows && status.equals("Approved") && mayApprove(user)) {
+                approvers.add(user);
             }
-            jira.moves("CHG-1", who, status);
+            jira.moves("CHG-1", user, status);
         }
 
-        private boolean may(String who) {
-            return desk.people.isOneOf(who, List.of("ops"))
-                    && desk.people.involved(who).isEmpty();
+        private boolean mayApprove(String user) {
+            return desk.people.isOneOf(user, List.of("ops"))
+                    && desk.people.involved(user).isEmpty();
         }
 
-        private void votes(String who, VoteSubject page) {
-            if (page.equals(desk.ballot) && may(who)) {
-                given.add(who);
+        private void votes(String user, VoteSubject page) {
+            if (page.equals(desk.ballot) && mayApprove(user)) {
+                approvers.add(user);
             }
-            run.vote(desk.says(who, true, page));
+            run.vote(desk.says(user, true, page));
         }
     }
 
@@ -164,14 +164,14 @@ class VotedReleaseTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15})
-    void noBatchIsLeftWithoutAQuorumForExactlyThatBatch(long seed) {
+    void everyBatchRequiresItsOwnQuorum(long seed) {
         assertThat(releases(seed).outcome()).as(rig::tail).isEqualTo(Outcome.RELEASED);
         assertThat(pages).hasSize(3).doesNotHaveDuplicates();
         rig.assertClean(A, "cart", "cart:v2", 3);
     }
 
     @Test
-    void whoVotedOnWhatIsKeptInTheRecordOfTheCluster() {
+    void votesAreStoredInTheClusterRecord() {
         releases(7);
         String record = rig.servers
                 .get(A)

@@ -36,7 +36,7 @@ class WaysBackPropertiesTest {
     /** For more seeds, set {@code -Dgrey.weeks=2000 -Dgrey.firstWeek=60}. */
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
-    void aWayBackEndsOnTheOneVersionThatItNamed(long seed) {
+    void rollbackEndsOnTheSingleAnnouncedVersion(long seed) {
         new Week(seed).pass();
     }
 
@@ -45,8 +45,8 @@ class WaysBackPropertiesTest {
         private final long seed;
         private final SplittableRandom random;
         private final Rig rig;
-        private final List<String> story = new ArrayList<>();
-        private final Set<String> takenBack = new HashSet<>();
+        private final List<String> history = new ArrayList<>();
+        private final Set<String> rolledBack = new HashSet<>();
         private int version = 1;
 
         Week(long seed) {
@@ -58,12 +58,12 @@ class WaysBackPropertiesTest {
         }
 
         void pass() {
-            for (int orders = random.nextInt(3, 9); orders > 0; orders--) {
+            for (int operations = random.nextInt(3, 9); operations > 0; operations--) {
                 switch (random.nextInt(8)) {
                     case 0, 1 -> release(FLEET, true);
                     case 2 -> release(FLEET, false);
-                    case 3, 4, 5 -> back("");
-                    case 6 -> back(FLEET.get(random.nextInt(3)));
+                    case 3, 4, 5 -> rollBack("");
+                    case 6 -> rollBack(FLEET.get(random.nextInt(3)));
                     default -> twoAtOnce();
                 }
                 rig.settled();
@@ -71,7 +71,7 @@ class WaysBackPropertiesTest {
         }
 
         private String context() {
-            return "-Dgrey.weeks=1 -Dgrey.firstWeek=" + seed + "\n" + String.join("\n", story) + "\n" + rig.tail();
+            return "-Dgrey.weeks=1 -Dgrey.firstWeek=" + seed + "\n" + String.join("\n", history) + "\n" + rig.tail();
         }
 
         private Specs next() {
@@ -84,7 +84,7 @@ class WaysBackPropertiesTest {
                     good ? new Verdict.Passed() : new Verdict.Rejected("errors in the log"));
             Release release = rig.start(next().clusters(clusters).build());
             Outcome outcome = rig.end(release).outcome();
-            story.add("v" + version + " in " + clusters + ": " + outcome);
+            history.add("v" + version + " in " + clusters + ": " + outcome);
             assertThat(outcome).as(this::context).isEqualTo(good ? Outcome.RELEASED : Outcome.ROLLED_BACK);
         }
 
@@ -95,25 +95,25 @@ class WaysBackPropertiesTest {
             Release other = rig.start(next().clusters(FLEET.subList(1, 3)).build());
             Outcome first = rig.end(one).outcome();
             Outcome second = rig.end(other).outcome();
-            story.add("two at once, to v" + version + ": " + first + ", " + second);
+            history.add("two at once, to v" + version + ": " + first + ", " + second);
             assertThat(List.of(first, second)).as(this::context).containsOnly(Outcome.RELEASED);
         }
 
         /** @param down a cluster that is unreachable during the rollback; empty for none */
-        private void back(String down) {
+        private void rollBack(String down) {
             rig.judge = batch -> CompletableFuture.completedFuture(new Verdict.Passed());
             Set<String> before = images(FLEET);
-            int said = rig.log.size();
+            int logSize = rig.log.size();
             if (!down.isEmpty()) {
                 rig.ports.get(down).down();
             }
             Release release = rig.start(
                     Specs.of(APP).earlier().clusters(FLEET).batches(Rig.rest()).build());
             ReleaseResult end = rig.end(release);
-            List<String> there =
+            List<String> reachable =
                     FLEET.stream().filter(each -> !each.equals(down)).toList();
-            Set<String> now = images(there);
-            story.add("back from " + before + (down.isEmpty() ? "" : " without " + down) + ": " + end.outcome() + " "
+            Set<String> now = images(reachable);
+            history.add("back from " + before + (down.isEmpty() ? "" : " without " + down) + ": " + end.outcome() + " "
                     + now + " " + end.reason());
             if (!down.isEmpty()) {
                 rig.ports.get(down).up();
@@ -128,13 +128,13 @@ class WaysBackPropertiesTest {
                 assertThat(images(FLEET)).as(this::context).isEqualTo(before);
                 return;
             }
-            assertThat(now).as(this::context).hasSize(1).noneMatch(takenBack::contains);
+            assertThat(now).as(this::context).hasSize(1).noneMatch(rolledBack::contains);
             String to = now.iterator().next();
-            assertThat(rig.log.subList(said, rig.log.size()))
+            assertThat(rig.log.subList(logSize, rig.log.size()))
                     .as(this::context)
                     .anyMatch(line -> line.contains("STARTED") && line.contains("back to image " + to));
             before.remove(to);
-            takenBack.addAll(before);
+            rolledBack.addAll(before);
         }
 
         private Set<String> images(List<String> clusters) {

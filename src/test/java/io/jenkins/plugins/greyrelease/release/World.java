@@ -44,7 +44,7 @@ public final class World {
     public final Map<String, ReplicaSet> sets = new TreeMap<>();
     public final Map<String, Pod> pods = new TreeMap<>();
     final List<HorizontalPodAutoscaler> hpas = new ArrayList<>();
-    final Set<String> refused = new TreeSet<>();
+    final Set<String> rejected = new TreeSet<>();
     public final List<String> log = new ArrayList<>();
     /** Images whose pods never become ready. */
     public final Set<String> broken = new TreeSet<>();
@@ -84,7 +84,7 @@ public final class World {
         put(change.apply(new DeploymentBuilder(deployments.get(name))).build());
     }
 
-    public AppSnapshot seen(RolloutTerms terms) {
+    public AppSnapshot snapshot(RolloutTerms terms) {
         return new AppSnapshot(
                 Optional.ofNullable(deployments.get(terms.app())),
                 Optional.ofNullable(deployments.get(terms.canaryName())),
@@ -94,7 +94,7 @@ public final class World {
                 hpas,
                 List.of(),
                 AppRoutes.NONE,
-                refused,
+                rejected,
                 now,
                 progressedAt,
                 true,
@@ -106,7 +106,7 @@ public final class World {
             together.calls().forEach(this::apply);
             return;
         }
-        log.add(write.why());
+        log.add(write.reason());
         progressedAt = now;
         if (write instanceof RolloutAction.Create<?> create) {
             assertThat(deployments)

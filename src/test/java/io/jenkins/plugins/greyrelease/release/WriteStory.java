@@ -39,21 +39,22 @@ final class WriteStory {
         return of(PRINTED, lines, release);
     }
 
-    private static Map<String, List<String>> of(Pattern form, Collection<String> lines, String release) {
-        Map<String, List<String>> told = new TreeMap<>();
+    private static Map<String, List<String>> of(Pattern pattern, Collection<String> lines, String release) {
+        Map<String, List<String>> byCluster = new TreeMap<>();
         for (String line : lines) {
-            Matcher matcher = form.matcher(line);
+            Matcher matcher = pattern.matcher(line);
             if (matcher.matches()
                     && !matcher.group(1).equals("-")
                     && !matcher.group(2).startsWith("waits: ")) {
-                told.computeIfAbsent(matcher.group(1), cluster -> new ArrayList<>())
-                        .add(same(matcher.group(2), release));
+                byCluster
+                        .computeIfAbsent(matcher.group(1), cluster -> new ArrayList<>())
+                        .add(normalize(matcher.group(2), release));
             }
         }
-        return told;
+        return byCluster;
     }
 
-    private static String same(String text, String release) {
+    private static String normalize(String text, String release) {
         return text.replace(release, "ID")
                 .replaceAll("-(?=[0-9a-z]*\\d)[0-9a-z]{7,10}\\b", "-HASH")
                 .replaceAll("plan [0-9a-f]{16}", "plan HASH");

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class DurationsTest {
 
     @Test
-    void readsTheSameNinetySecondsInEveryForm() {
+    void parsesNinetySecondsInEverySyntax() {
         for (Object form : List.of(90, 90L, "90", "90s", "1m30s", "PT1M30S", "pt90s", Duration.ofSeconds(90))) {
             assertThat(Durations.parse(form)).isEqualTo(Duration.ofSeconds(90));
         }
@@ -21,7 +21,7 @@ class DurationsTest {
     }
 
     @Test
-    void refusesTheRest() {
+    void rejectsInvalidDurations() {
         for (Object wrong : new Object[] {"", "soon", -1, "PT-1S", 1.5, null, "10 m", "1s1m"}) {
             assertThatThrownBy(() -> Durations.parse(wrong))
                     .isInstanceOf(IllegalArgumentException.class)
@@ -30,13 +30,13 @@ class DurationsTest {
     }
 
     @Test
-    void showsTheShortForm() {
+    void formatsInTheShortSyntax() {
         assertThat(Durations.shown(Duration.ofSeconds(5400))).isEqualTo("1h30m");
         assertThat(Durations.shown(Duration.ZERO)).isEqualTo("0s");
     }
 
     @Property(tries = 200)
-    void readsWhatItShows(@ForAll @LongRange(min = 0, max = 10_000_000_000L) long millis) {
+    void formattingAndParsingRoundTrip(@ForAll @LongRange(min = 0, max = 10_000_000_000L) long millis) {
         Duration duration = Duration.ofMillis(millis);
         assertThat(Durations.parse(Durations.shown(duration))).isEqualTo(duration);
     }

@@ -13,14 +13,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 class FolderSearchTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
-    void filesThatAreDeletedMeanwhileAreLeftOut() throws IOException {
+    void filesDeletedDuringTheSearchAreSkipped() throws IOException {
         List<Path> files = List.of(file("a"), file("b"), file("c"));
 
-        List<Path> found = FolderSearch.in(folder, seen -> {
-            if (seen.equals(folder)) {
+        List<Path> found = FolderSearch.in(directory, seen -> {
+            if (seen.equals(directory)) {
                 return false;
             }
             files.stream()
@@ -33,22 +33,23 @@ class FolderSearchTest {
     }
 
     @Test
-    void itGoesAsDeepAsItIsTold() throws IOException {
+    void searchRespectsTheDepthLimit() throws IOException {
         Path deep = file("b/c/deep");
         Path top = file("a");
 
-        assertThat(FolderSearch.in(folder, Files::isRegularFile)).containsExactly(top, deep);
-        assertThat(FolderSearch.in(folder, 1, Files::isDirectory)).containsExactly(folder, folder.resolve("b"));
+        assertThat(FolderSearch.in(directory, Files::isRegularFile)).containsExactly(top, deep);
+        assertThat(FolderSearch.in(directory, 1, Files::isDirectory))
+                .containsExactly(directory, directory.resolve("b"));
     }
 
     @Test
-    void theFolderItselfMustBeThere() {
-        assertThatThrownBy(() -> FolderSearch.in(folder.resolve("none"), any -> true))
+    void aMissingRootDirectoryFails() {
+        assertThatThrownBy(() -> FolderSearch.in(directory.resolve("none"), any -> true))
                 .isInstanceOf(NoSuchFileException.class);
     }
 
     private Path file(String name) throws IOException {
-        Files.createDirectories(folder.resolve(name).getParent());
-        return Files.createFile(folder.resolve(name));
+        Files.createDirectories(directory.resolve(name).getParent());
+        return Files.createFile(directory.resolve(name));
     }
 }

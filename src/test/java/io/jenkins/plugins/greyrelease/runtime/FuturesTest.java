@@ -21,16 +21,16 @@ class FuturesTest {
     }
 
     @Test
-    void aFailureIsToldWhenAllHaveEnded() {
+    void aFailureIsReportedAfterAllFuturesComplete() {
         first.completeExceptionally(new IllegalStateException("no answer"));
         assertThat(both).isNotDone();
         second.complete("b");
-        assertThat(Causes.words(catchThrowable(both::join))).isEqualTo("no answer");
-        assertThat(Causes.words(catchThrowable(both::get))).isEqualTo("no answer");
+        assertThat(Causes.describe(catchThrowable(both::join))).isEqualTo("no answer");
+        assertThat(Causes.describe(catchThrowable(both::get))).isEqualTo("no answer");
     }
 
     @Test
-    void aFailureWithoutAMessageIsNamedByItsClass() {
-        assertThat(Causes.words(new IllegalStateException())).isEqualTo("IllegalStateException");
+    void aFailureWithoutAMessageIsDescribedByItsClassName() {
+        assertThat(Causes.describe(new IllegalStateException())).isEqualTo("IllegalStateException");
     }
 }

@@ -44,7 +44,7 @@ class HomeLockTest {
         }
     }
 
-    private Begun begin(Path folder, String... before) throws IOException {
+    private Begun start(Path folder, String... before) throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin/java").toString(),
                 "-cp",
@@ -56,11 +56,11 @@ class HomeLockTest {
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         started.add(process);
-        var said = process.inputReader();
-        String mark = said.readLine().substring("mark ".length());
+        var output = process.inputReader();
+        String mark = output.readLine().substring("mark ".length());
         List<String> ended = new ArrayList<>();
         for (int each = 0; each < before.length; each++) {
-            ended.add(said.readLine());
+            ended.add(output.readLine());
         }
         return new Begun(process, mark, ended);
     }
@@ -81,48 +81,48 @@ class HomeLockTest {
 
     /** A controller that crashes twice leaves Leases of both processes. */
     @Test
-    void whoHasTheLockKnowsThatAllBeforeHaveEnded() throws IOException, InterruptedException {
-        Begun first = begin(home);
+    void holdingTheLockProvesThatAllEarlierHoldersHaveExited() throws IOException, InterruptedException {
+        Begun first = start(home);
         first.kill();
-        Begun second = begin(home, first.mark());
+        Begun second = start(home, first.mark());
         assertThat(second.ended()).containsExactly("true");
         second.kill();
-        Begun third = begin(home, first.mark(), second.mark());
+        Begun third = start(home, first.mark(), second.mark());
         assertThat(third.ended()).containsExactly("true", "true");
         assertThat(List.of(first.mark(), second.mark(), third.mark())).doesNotHaveDuplicates();
     }
 
     @Test
     void nothingIsProvenWhileAnotherProcessUsesTheHome() throws IOException {
-        Begun first = begin(home);
-        Begun beside = begin(home, first.mark());
-        assertThat(beside.mark()).isEmpty();
-        assertThat(beside.ended()).containsExactly("false");
+        Begun first = start(home);
+        Begun concurrent = start(home, first.mark());
+        assertThat(concurrent.mark()).isEmpty();
+        assertThat(concurrent.ended()).containsExactly("false");
     }
 
     /** For example, a copy of the home directory, or another controller's. */
     @Test
     void nothingIsProvenAboutAnotherHome() throws IOException, InterruptedException {
-        Begun first = begin(home);
+        Begun first = start(home);
         first.kill();
         Path copy = Files.createDirectory(home.resolve("copy"));
         Files.copy(home.resolve("process.lock"), copy.resolve("process.lock"));
-        assertThat(begin(copy, first.mark()).ended()).containsExactly("false");
+        assertThat(start(copy, first.mark()).ended()).containsExactly("false");
     }
 
     /** For example, two machines share a home directory, but its locks may not be visible across machines. */
     @Test
-    void nothingIsProvenOnAnotherMachineOrAfterItStartedAgain() throws IOException, InterruptedException {
-        Begun first = begin(home);
+    void nothingIsProvenOnAnotherMachineOrAfterAReboot() throws IOException, InterruptedException {
+        Begun first = start(home);
         first.kill();
         Path bootId = Files.writeString(home.resolve("boot"), "another\n");
-        ProcessProof there = HomeLock.take(home, bootId, new RandomIds());
-        assertThat(there.mark()).isNotEmpty();
-        assertThat(there.ended(first.mark())).isFalse();
+        ProcessProof otherBoot = HomeLock.take(home, bootId, new RandomIds());
+        assertThat(otherBoot.mark()).isNotEmpty();
+        assertThat(otherBoot.ended(first.mark())).isFalse();
     }
 
     @Test
-    void oneProcessTakesItOnce() {
+    void aProcessCanAcquireTheLockOnlyOnce() {
         ProcessProof first = HomeLock.take(home, new RandomIds());
         assertThat(first.ended(first.mark())).isFalse();
         assertThat(HomeLock.take(home, new RandomIds())).isSameAs(ProcessProof.NONE);

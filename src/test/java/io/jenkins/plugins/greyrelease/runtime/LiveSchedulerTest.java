@@ -34,14 +34,14 @@ class LiveSchedulerTest {
     @Test
     void runsATaskAfterItsDelayAndNotBefore() throws Exception {
         CompletableFuture<Duration> ran = new CompletableFuture<>();
-        Duration begun = scheduler.elapsed();
+        Duration start = scheduler.elapsed();
         scheduler.after(Duration.ofMillis(30), () -> ran.complete(scheduler.elapsed()));
 
-        assertThat(ran.get(LastResort.MINUTES, TimeUnit.MINUTES)).isGreaterThanOrEqualTo(begun.plusMillis(30));
+        assertThat(ran.get(LastResort.MINUTES, TimeUnit.MINUTES)).isGreaterThanOrEqualTo(start.plusMillis(30));
     }
 
     @Test
-    void forgetsACancelledTask() throws Exception {
+    void doesNotRunACancelledTask() throws Exception {
         List<String> ran = new ArrayList<>();
         CountDownLatch cancelled = new CountDownLatch(1);
         CountDownLatch done = new CountDownLatch(1);
@@ -64,7 +64,7 @@ class LiveSchedulerTest {
     }
 
     @Test
-    void tellsWhatATaskThrewAndGoesOn() throws Exception {
+    void reportsATasksExceptionAndRunsTheNextTask() throws Exception {
         IllegalStateException thrown = new IllegalStateException("as the test wants it");
         CountDownLatch next = new CountDownLatch(1);
         scheduler.execute(() -> {
@@ -77,7 +77,7 @@ class LiveSchedulerTest {
     }
 
     @Test
-    void endsItsThreadsWhenClosedAndTakesLaterTasksWithoutRunningThem() throws Exception {
+    void closeStopsThreadsAndDiscardsLaterTasks() throws Exception {
         CompletableFuture<Thread> seen = new CompletableFuture<>();
         List<String> ran = new ArrayList<>();
         scheduler.execute(() -> seen.complete(Thread.currentThread()));

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class LocalTimesTest {
     @Test
-    void timesInATextAreThoseOfTheReader() {
+    void timestampsAreConvertedToTheGivenZone() {
         assertThat(LocalTimes.in(
                         ZoneId.of("Asia/Shanghai"), "begun by bob at 2026-12-23T17:23:12.5Z, image cart:2026-12-23"))
                 .isEqualTo("begun by bob at 2026-12-24 01:23:12, image cart:2026-12-23");

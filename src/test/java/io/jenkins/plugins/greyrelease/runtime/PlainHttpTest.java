@@ -9,13 +9,13 @@ class PlainHttpTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"http://gd9-a.example:8080", "HTTP://gd9-a.example/k8s", "http://localhost.example"})
-    void credentialsThatCanBeReadOnTheWayAreSaid(String url) {
-        assertThat(PlainHttp.remark(url)).get().asString().contains("use https");
+    void remoteHttpUrlsGetAWarning(String url) {
+        assertThat(PlainHttp.warning(url)).get().asString().contains("use https");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"https://gd9-a.example", "http://127.0.0.1:6443", "http://localhost/x", "http://[::1]:80"})
-    void othersNeedNoWord(String url) {
-        assertThat(PlainHttp.remark(url)).isEmpty();
+    void httpsAndLoopbackUrlsGetNoWarning(String url) {
+        assertThat(PlainHttp.warning(url)).isEmpty();
     }
 }

@@ -19,11 +19,11 @@ class ProcessLockTest {
     private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private Process other;
     private String mark;
-    private ProcessLock mine;
+    private ProcessLock ownLock;
 
     /** Holds a lock until it is killed. */
     static final class Holder {
@@ -46,19 +46,19 @@ class ProcessLockTest {
                         "-cp",
                         classes(ProcessLock.class) + ":" + classes(Holder.class),
                         Holder.class.getName(),
-                        folder.toString())
+                        directory.toString())
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
-        BufferedReader said = other.inputReader();
-        mark = said.readLine();
-        mine = ProcessLock.take(folder, new RandomIds()).orElseThrow();
+        BufferedReader output = other.inputReader();
+        mark = output.readLine();
+        ownLock = ProcessLock.take(directory, new RandomIds()).orElseThrow();
     }
 
     @AfterEach
     void end() throws InterruptedException {
         if (other != null) {
             kill();
-            mine.close();
+            ownLock.close();
         }
     }
 
@@ -72,19 +72,19 @@ class ProcessLockTest {
     }
 
     @Test
-    void thatAProcessHasEndedIsProvenOnceItWasKilled() throws InterruptedException {
-        assertThat(mine.ended(mark)).isFalse();
-        assertThat(mine.ended(mark)).as("looking takes nothing from it").isFalse();
+    void aKilledProcessIsProvenToHaveExited() throws InterruptedException {
+        assertThat(ownLock.ended(mark)).isFalse();
+        assertThat(ownLock.ended(mark)).as("looking takes nothing from it").isFalse();
         kill();
-        assertThat(mine.ended(mark)).isTrue();
+        assertThat(ownLock.ended(mark)).isTrue();
     }
 
     @Test
-    void aProcessThatHasStoppedInOrderLeavesNoFile() throws IOException, InterruptedException {
+    void aCleanShutdownLeavesNoLockFile() throws IOException, InterruptedException {
         other.getOutputStream().close();
         other.waitFor();
-        mine.close();
-        try (var files = Files.list(folder)) {
+        ownLock.close();
+        try (var files = Files.list(directory)) {
             assertThat(files).isEmpty();
         }
     }
@@ -92,58 +92,59 @@ class ProcessLockTest {
     /** A second engine in this process may check the first engine's lock, and that check must not release it. */
     @Test
     void nothingIsProvenAboutThisProcessItself() throws InterruptedException {
-        ProcessLock second = ProcessLock.take(folder, new RandomIds()).orElseThrow();
-        assertThat(second.ended(mine.mark())).isFalse();
-        assertThat(mine.ended(mine.mark())).isFalse();
+        ProcessLock second = ProcessLock.take(directory, new RandomIds()).orElseThrow();
+        assertThat(second.ended(ownLock.mark())).isFalse();
+        assertThat(ownLock.ended(ownLock.mark())).isFalse();
         second.close();
     }
 
     /** Two containers may have the same host name and paths, but different files. */
     @Test
-    void nothingIsProvenWithoutTheVeryFile() throws IOException, InterruptedException {
-        Path elsewhere = Files.createDirectory(folder.resolve("elsewhere"));
-        ProcessLock there = ProcessLock.take(elsewhere, new RandomIds()).orElseThrow();
-        assertThat(there.ended(mark)).isFalse();
+    void nothingIsProvenFromAMissingOrCopiedLockFile() throws IOException, InterruptedException {
+        Path elsewhere = Files.createDirectory(directory.resolve("elsewhere"));
+        ProcessLock observer = ProcessLock.take(elsewhere, new RandomIds()).orElseThrow();
+        assertThat(observer.ended(mark)).isFalse();
         String name = "grey-process-" + mark.replaceAll("-.*", "");
-        Files.copy(folder.resolve(name), elsewhere.resolve(name), StandardCopyOption.COPY_ATTRIBUTES);
-        assertThat(there.ended(mark)).as("nobody has locked the copy").isFalse();
+        Files.copy(directory.resolve(name), elsewhere.resolve(name), StandardCopyOption.COPY_ATTRIBUTES);
+        assertThat(observer.ended(mark)).as("nobody has locked the copy").isFalse();
         kill();
-        assertThat(there.ended(mark)).isFalse();
-        there.close();
+        assertThat(observer.ended(mark)).isFalse();
+        observer.close();
     }
 
     /** A directory that is reachable under two paths has the same locks under both. */
     @Test
-    void aFolderUnderAnotherPathProvesAsMuch() throws IOException, InterruptedException {
-        Path again = Files.createSymbolicLink(folder.resolve("again"), folder);
-        ProcessLock there = ProcessLock.take(again, new RandomIds()).orElseThrow();
-        assertThat(there.ended(mark)).isFalse();
+    void aSymlinkedDirectoryGivesTheSameProof() throws IOException, InterruptedException {
+        Path link = Files.createSymbolicLink(directory.resolve("again"), directory);
+        ProcessLock observer = ProcessLock.take(link, new RandomIds()).orElseThrow();
+        assertThat(observer.ended(mark)).isFalse();
         kill();
-        assertThat(there.ended(mark)).isTrue();
-        there.close();
+        assertThat(observer.ended(mark)).isTrue();
+        observer.close();
     }
 
     /** For example, two machines share a directory, but its locks may not be visible across machines. */
     @Test
-    void nothingIsProvenOnAnotherMachineOrAfterItStartedAgain() throws IOException, InterruptedException {
-        Path bootId = Files.writeString(folder.resolve("boot"), "another\n");
-        ProcessLock there = ProcessLock.take(folder, bootId, new RandomIds()).orElseThrow();
+    void nothingIsProvenOnAnotherMachineOrAfterAReboot() throws IOException, InterruptedException {
+        Path bootId = Files.writeString(directory.resolve("boot"), "another\n");
+        ProcessLock observer =
+                ProcessLock.take(directory, bootId, new RandomIds()).orElseThrow();
         kill();
-        assertThat(there.ended(mark)).isFalse();
-        there.close();
+        assertThat(observer.ended(mark)).isFalse();
+        observer.close();
     }
 
     @Test
-    void marksThatNobodyLeftProveNothing() {
+    void invalidOrUnknownMarksProveNothing() {
         for (String wrong : List.of("", "x", "../../../etc/passwd", "abcdefghijklmnop-" + "0".repeat(32))) {
-            assertThat(mine.ended(wrong)).as(wrong).isFalse();
+            assertThat(ownLock.ended(wrong)).as(wrong).isFalse();
         }
     }
 
     @Test
-    void withoutAFolderOrABootIdThereIsNoLock() {
-        assertThat(ProcessLock.take(folder.resolve("none"), new RandomIds())).isEmpty();
-        assertThat(ProcessLock.take(folder, folder.resolve("none"), new RandomIds()))
+    void lockingRequiresADirectoryAndABootId() {
+        assertThat(ProcessLock.take(directory.resolve("none"), new RandomIds())).isEmpty();
+        assertThat(ProcessLock.take(directory, directory.resolve("none"), new RandomIds()))
                 .isEmpty();
     }
 }

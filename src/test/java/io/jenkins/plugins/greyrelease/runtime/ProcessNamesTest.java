@@ -9,14 +9,14 @@ class ProcessNamesTest {
     private static final List<String> KNOWN = List.of("app", "batches", "clusters", "soak");
 
     @Test
-    void guessesTheNearestName() {
+    void suggestsTheClosestName() {
         assertThat(ProcessNames.nearest("batch", KNOWN)).contains("batches");
         assertThat(ProcessNames.nearest("Clutsers", KNOWN)).contains("clusters");
         assertThat(ProcessNames.hint("ap", KNOWN)).isEqualTo("; did you mean 'app'?");
     }
 
     @Test
-    void guessesNothingWhereNothingIsNear() {
+    void suggestsNothingIfNoNameIsClose() {
         assertThat(ProcessNames.nearest("namespace", KNOWN)).isEmpty();
         assertThat(ProcessNames.hint("x", List.of())).isEmpty();
     }

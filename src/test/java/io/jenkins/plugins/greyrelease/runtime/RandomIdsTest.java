@@ -11,7 +11,7 @@ class RandomIdsTest {
     private final RandomIds ids = new RandomIds();
 
     @Test
-    void idsBeginWithALetterAndHaveTheLengthAskedFor() {
+    void idsStartWithALetterAndHaveTheRequestedLength() {
         assertThat(IntStream.rangeClosed(4, 32).mapToObj(ids::next))
                 .allSatisfy(id -> assertThat(id).matches("[a-z][a-z0-9]{3,31}"));
         assertThat(ids.next(7)).hasSize(7);
@@ -24,7 +24,7 @@ class RandomIdsTest {
     }
 
     @Test
-    void otherLengthsAreRefused() {
+    void lengthsOutOfRangeAreRejected() {
         assertThatThrownBy(() -> ids.next(3)).hasMessage("an identifier has 4 to 32 characters, not 3");
         assertThatThrownBy(() -> ids.next(33)).hasMessage("an identifier has 4 to 32 characters, not 33");
     }

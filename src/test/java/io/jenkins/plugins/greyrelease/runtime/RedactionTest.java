@@ -16,7 +16,7 @@ class RedactionTest {
     }
 
     @Test
-    void aPasswordIsTakenOutHoweverItIsWritten() {
+    void aPasswordIsRedactedInEveryEncoding() {
         Redaction redaction = Redaction.of(List.of("Basic " + encoded("me:" + PASSWORD)));
         assertThat(redaction.apply("no " + PASSWORD + ", no")).isEqualTo("no ****, no");
         assertThat(redaction.apply("?p=p%2Fa%2Bs+s%22w%3Co%26rd%5C&x")).isEqualTo("?p=****&x");
@@ -32,7 +32,7 @@ class RedactionTest {
     }
 
     @Test
-    void aTokenIsTakenOutAlsoWhereItStandsInThePlaceOfAUser() {
+    void aTokenIsRedactedAsBearerOrAsBasicUserName() {
         assertThat(Redaction.of(List.of("Bearer abcdef123")).apply("token abcdef123 is expired"))
                 .isEqualTo("token **** is expired");
         assertThat(Redaction.of(List.of("Basic " + encoded("squ_123:"))).apply("who is squ_123?"))
@@ -40,7 +40,7 @@ class RedactionTest {
     }
 
     @Test
-    void aSecretIsTakenOutOfWhateverItWasCodedTogetherWith() {
+    void aSecretIsRedactedInsideLongerBase64Text() {
         Redaction redaction = Redaction.of(List.of("Bearer abcdef123"));
         for (String before : List.of("", "x", "me", "me:", "Bearer ", "robot$shop:")) {
             assertThat(redaction.apply("sent " + encoded(before + "abcdef123") + "."))
@@ -52,13 +52,13 @@ class RedactionTest {
     }
 
     @Test
-    void whatAnyTextMayHaveInItStays() {
+    void shortSecretsAndUserNamesAreNotRedacted() {
         assertThat(Redaction.of(List.of("Basic " + encoded("me:abc"))).apply("me and abc"))
                 .isEqualTo("me and abc");
     }
 
     @Test
-    void usersOfAddressesAreTakenOut() {
+    void credentialsInUrlsAreRedacted() {
         assertThat(Redaction.withoutUserInfo("clone https://me:pa:ss@git.example/a@b.git failed"))
                 .isEqualTo("clone https://****@git.example/a@b.git failed");
         assertThat(Redaction.withoutUserInfo("ssh://git@host/x and http://p@ss@host"))

@@ -27,13 +27,13 @@ class RetryTest {
     }
 
     @Test
-    void triesAgainAfterAPauseUntilItWorks() {
+    void retriesAfterAPauseUntilTheCallSucceeds() {
         assertThat(call(2, new IOException("cut"))).isCompletedWithValue("done");
         assertThat(calls).containsExactly(Duration.ZERO, Duration.ofSeconds(2), Duration.ofSeconds(4));
     }
 
     @Test
-    void failsAsTheLastTryDid() {
+    void failsWithTheLastAttemptsException() {
         assertThat(call(3, new IOException("cut")))
                 .isCompletedExceptionally()
                 .failsWithin(Duration.ZERO)
@@ -43,7 +43,7 @@ class RetryTest {
     }
 
     @Test
-    void whatDoesNotPassIsNotTriedAgain() {
+    void permanentFailuresAreNotRetried() {
         assertThat(call(1, new IllegalStateException("refused"))).isCompletedExceptionally();
         assertThat(calls).hasSize(1);
     }

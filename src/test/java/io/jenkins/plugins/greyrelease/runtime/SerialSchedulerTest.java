@@ -26,13 +26,13 @@ class SerialSchedulerTest {
     }
 
     @Test
-    void tasksAndTimersRunOneAtATimeOnHoweverManyThreads() throws InterruptedException {
-        AtomicInteger inside = new AtomicInteger();
-        AtomicInteger most = new AtomicInteger();
+    void tasksAndTimersRunOneAtATimeOnAThreadPool() throws InterruptedException {
+        AtomicInteger running = new AtomicInteger();
+        AtomicInteger maxConcurrent = new AtomicInteger();
         CountDownLatch all = new CountDownLatch(200);
         Runnable task = () -> {
-            most.accumulateAndGet(inside.incrementAndGet(), Math::max);
-            inside.decrementAndGet();
+            maxConcurrent.accumulateAndGet(running.incrementAndGet(), Math::max);
+            running.decrementAndGet();
             all.countDown();
         };
         for (int i = 0; i < 100; i++) {
@@ -40,11 +40,11 @@ class SerialSchedulerTest {
             serial.after(Duration.ofNanos(i), task);
         }
         reached(all);
-        assertThat(most).hasValue(1);
+        assertThat(maxConcurrent).hasValue(1);
     }
 
     @Test
-    void aTimerThatAnEarlierTaskCancelsDoesNotRunThoughItsTimeHasCome() throws InterruptedException {
+    void aDueTimerCancelledByAnEarlierTaskDoesNotRun() throws InterruptedException {
         List<String> ran = new ArrayList<>();
         CountDownLatch end = new CountDownLatch(1);
         CountDownLatch due = new CountDownLatch(1);
@@ -65,7 +65,7 @@ class SerialSchedulerTest {
     }
 
     @Test
-    void aTaskThatThrowsIsHeardOfAndTheNextOneRuns() throws InterruptedException {
+    void aTasksExceptionIsReportedAndTheNextTaskRuns() throws InterruptedException {
         CountDownLatch end = new CountDownLatch(1);
         serial.execute(() -> {
             throw new AssertionError("broken");
@@ -77,7 +77,7 @@ class SerialSchedulerTest {
     }
 
     @Test
-    void nothingBeginsOnceItIsStopped() throws InterruptedException {
+    void noTaskStartsAfterStop() throws InterruptedException {
         List<String> ran = new ArrayList<>();
         CountDownLatch end = new CountDownLatch(1);
         serial.execute(serial::stop);

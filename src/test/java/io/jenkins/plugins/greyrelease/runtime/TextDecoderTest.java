@@ -15,7 +15,7 @@ class TextDecoderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
-    void tellsEncodingsApartWithAndWithoutMark(String encoding) throws IOException {
+    void detectsEncodingsWithAndWithoutABom(String encoding) throws IOException {
         Charset charset = Charset.forName(encoding);
         for (String text : new String[] {"", "a", "ab", "# 华南\nname: web\n", "{}"}) {
             assertThat(TextDecoder.decode(text.getBytes(charset))).isEqualTo(text);
@@ -24,7 +24,7 @@ class TextDecoderTest {
     }
 
     @Test
-    void saysWhatToDoAboutOtherEncodings() {
+    void rejectsOtherEncodingsWithConversionAdvice() {
         assertThatThrownBy(() -> TextDecoder.decode("a: 1\nb: 华南区\n".getBytes(Charset.forName("GB18030"))))
                 .hasMessageContaining("line 2")
                 .hasMessageContaining("iconv -f GB18030 -t UTF-8");
@@ -36,7 +36,7 @@ class TextDecoderTest {
     }
 
     @Test
-    void readsNoMoreThanItIsToldTo() throws IOException {
+    void enforcesTheSizeLimit() throws IOException {
         assertThat(TextDecoder.read(new ByteArrayInputStream("abc".getBytes(StandardCharsets.UTF_8)), 3))
                 .isEqualTo("abc");
         assertThatThrownBy(() -> TextDecoder.read(new ByteArrayInputStream("abcd".getBytes(StandardCharsets.UTF_8)), 3))

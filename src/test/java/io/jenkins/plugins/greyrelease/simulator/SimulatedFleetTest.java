@@ -30,7 +30,7 @@ class SimulatedFleetTest {
     }
 
     @Test
-    void aMadeUpAppComesUpWithTenServingPodsInEveryCluster() {
+    void aGeneratedAppStartsWithTenServingPodsInEveryCluster() {
         settle();
         assertThat(fleet.fleet().names()).containsExactly("a", "b");
         for (SimulatedCluster cluster : fleet.clusters()) {
@@ -62,7 +62,7 @@ class SimulatedFleetTest {
     }
 
     @Test
-    void theRouteOfAnotherAppSaysNothingAboutThisOne() {
+    void anotherAppsRouteDoesNotAffectTheRoutedShare() {
         settle();
         ApiServer server = fleet.cluster("a").server();
         new MadeUpApp("shop", "search", "search", "registry/shop/search:before").createIn(server);
@@ -88,7 +88,7 @@ class SimulatedFleetTest {
     }
 
     @Test
-    void theNumberWantedFollowsTheOwner() {
+    void theDesiredCountFollowsAnExternalScale() {
         settle();
         SimulatedCluster cluster = fleet.cluster("a");
         AppWatch watch =
@@ -98,13 +98,13 @@ class SimulatedFleetTest {
     }
 
     @Test
-    void anAppThatIsNotThereIsNotWatched() {
+    void aMissingAppIsNotWatched() {
         assertThat(AppWatch.of(fleet.cluster("a").server(), "shop", "cart", "cart", time))
                 .isEmpty();
     }
 
     @Test
-    void theImageBeforeKeepsTheRepository() {
+    void thePreviousImageKeepsTheRepository() {
         assertThat(MadeUpApp.imageBefore("registry:5000/shop/cart:2.0")).isEqualTo("registry:5000/shop/cart:before");
         assertThat(MadeUpApp.imageBefore("registry:5000/shop/cart")).isEqualTo("registry:5000/shop/cart:before");
         assertThat(MadeUpApp.imageBefore("cart@sha256:0f")).isEqualTo("cart:before");

@@ -53,7 +53,7 @@ class GateWaitTest {
         time.runUntil(report::isDone, HOUR.plus(HOUR));
         time.advance(Duration.ZERO);
         assertThat(report).isCompletedExceptionally();
-        assertThat(deliveries.listening()).isZero();
+        assertThat(deliveries.listenerCount()).isZero();
         return report.handle((gate, failure) -> failure.getMessage()).join();
     }
 
@@ -66,11 +66,11 @@ class GateWaitTest {
     }
 
     @Test
-    void aTaskIsFollowedToTheGateOfItsAnalysis() {
+    void pollsTaskAndReturnsGateOfItsAnalysis() {
         String id = server.analyse("cart", "release", "", Status.OK);
         GateReport report = gate(task(id));
         assertThat(report.gate().status()).isEqualTo(QualityGate.Status.OK);
-        assertThat(report.analysis().words()).isEqualTo("branch release of cart");
+        assertThat(report.analysis().describe()).isEqualTo("branch release of cart");
         assertThat(report.analysisId()).contains("analysis-of-" + id);
         assertThat(report.dashboard()).isEqualTo("https://sonar.example/dashboard?id=cart&branch=release");
         assertThat(time.elapsed()).isBetween(Duration.ofSeconds(25), Duration.ofMinutes(1));
@@ -83,7 +83,7 @@ class GateWaitTest {
     }
 
     @Test
-    void aGateThatIsNotPassedSaysWhichConditionsFailed() {
+    void failedGateListsFailedConditions() {
         String id = server.analyse(
                 "cart",
                 "",
@@ -94,21 +94,21 @@ class GateWaitTest {
         GateReport report = gate(task(id));
         assertThat(report.gate().status()).isEqualTo(QualityGate.Status.ERROR);
         assertThat(report.gate().failed())
-                .extracting(QualityGate.Condition::words)
+                .extracting(QualityGate.Condition::describe)
                 .containsExactly("new_coverage is 61.5, less than 80");
         assertThat(report.analysis().pullRequest()).contains("7");
     }
 
     @Test
-    void aProjectsQueueIsWaitedForSoThatNoOldGateIsTaken() {
-        server.stands("cart", Status.OK);
+    void waitsForQueuedTaskInsteadOfReturningOldGate() {
+        server.setGate("cart", Status.OK);
         server.analyse("cart", "", "", Status.ERROR);
         assertThat(gate(project("cart")).gate().status()).isEqualTo(QualityGate.Status.ERROR);
     }
 
     @Test
     void otherBranchesAreNotWaitedFor() {
-        server.stands("cart", Status.OK);
+        server.setGate("cart", Status.OK);
         server.analyse("cart", "", "12", Status.ERROR);
         assertThat(gate(project("cart")).gate().status()).isEqualTo(QualityGate.Status.OK);
         assertThat(time.elapsed()).isLessThan(Duration.ofSeconds(5));
@@ -117,18 +117,19 @@ class GateWaitTest {
     /** If the newest task has failed, SonarQube still returns the gate of the previous analysis. */
     @ParameterizedTest
     @CsvSource({"FAILED, failed: Unrecoverable", "CANCELED, was cancelled"})
-    void theOldGateIsNotTakenWhereTheNewestAnalysisCameToNothing(Ce.TaskStatus end, String how) {
-        server.stands("cart", Status.OK);
+    void oldGateIsNotUsedIfNewestTaskFailedOrWasCancelled(Ce.TaskStatus end, String expectedMessage) {
+        server.setGate("cart", Status.OK);
         server.analyse("cart", end);
-        assertThat(failure(project("cart"))).startsWith("task AX-task-1 of SonarQube, which analyses cart, " + how);
+        assertThat(failure(project("cart")))
+                .startsWith("task AX-task-1 of SonarQube, which analyses cart, " + expectedMessage);
         assertThat(failure(project("cart")))
                 .as("also where it had ended before")
-                .startsWith("task AX-task-1 of SonarQube, which analyses cart, " + how);
+                .startsWith("task AX-task-1 of SonarQube, which analyses cart, " + expectedMessage);
     }
 
     @Test
-    void aTaskThatWasSeenInTheQueueIsAskedForWhenAnotherBranchEndedAfterIt() {
-        server.stands("cart", Status.OK);
+    void queuedTaskIsFetchedByIdIfAnotherBranchFinishedLater() {
+        server.setGate("cart", Status.OK);
         server.analyse("cart", Ce.TaskStatus.FAILED);
         server.analyse("cart", "feature", "", Status.OK);
         assertThat(failure(project("cart"))).startsWith("task AX-task-1 of SonarQube, which analyses cart, failed");
@@ -147,14 +148,14 @@ class GateWaitTest {
                     feature,   main,     false
                     feature,   '',       false
                     """)
-    void theFailureOfAnotherBranchIsNoneOfThisOne(String asked, String analysed, boolean same) {
-        server.stands("cart", Status.OK);
+    void failedTaskAffectsOnlyItsOwnBranch(String requested, String analysed, boolean same) {
+        server.setGate("cart", Status.OK);
         server.analyse("cart", "feature", "", Status.OK);
         time.advance(Duration.ofMinutes(1));
         server.analyse("cart", analysed, Ce.TaskStatus.FAILED);
         time.advance(Duration.ofMinutes(1));
         Analysis analysis = new Analysis(
-                "cart", Optional.of(asked).filter(name -> !name.isEmpty()), Optional.empty(), Optional.empty());
+                "cart", Optional.of(requested).filter(name -> !name.isEmpty()), Optional.empty(), Optional.empty());
         if (same) {
             assertThat(failure(analysis)).contains("AX-task-2", "failed");
         } else {
@@ -167,7 +168,7 @@ class GateWaitTest {
      * detects Cloud by it.
      */
     @Test
-    void sonarQubeCloudIsNoOldServer() {
+    void sonarQubeCloudIsNotRejectedAsTooOld() {
         server.faults().version("8.0.0.51682");
         String id = server.analyse("cart", "", "", Status.OK);
         assertThat(gate(task(id)).gate().status()).isEqualTo(QualityGate.Status.OK);
@@ -179,7 +180,7 @@ class GateWaitTest {
     @Test
     @Scenario("gate NONE")
     void aProjectWithoutAGateIsAnAnswerOfItsOwn() {
-        server.stands("cart", Status.NONE);
+        server.setGate("cart", Status.NONE);
         GateReport report = gate(project("cart"));
         assertThat(report.gate().status()).isEqualTo(QualityGate.Status.NONE);
         assertThat(report.gate().failed()).isEmpty();
@@ -212,7 +213,7 @@ class GateWaitTest {
         assertThat(failure(project("nobody")))
                 .isEqualTo("SonarQube knows no project nobody that its account may see; check the names, and that it"
                         + " was analysed at least once (it says: Component key 'nobody' not found)");
-        server.stands("cart", Status.OK);
+        server.setGate("cart", Status.OK);
         assertThat(failure(new Analysis("cart", Optional.of("gone"), Optional.empty(), Optional.empty())))
                 .startsWith("SonarQube knows no branch gone of cart that its account may see");
         assertThat(failure(task("AX-other")))
@@ -226,8 +227,8 @@ class GateWaitTest {
     }
 
     @Test
-    void anAccountWithoutPermissionIsToldWhichItNeeds() {
-        server.stands("cart", Status.OK);
+    void forbiddenErrorNamesRequiredPermissions() {
+        server.setGate("cart", Status.OK);
         server.faults().forbid(1);
         assertThat(failure(project("cart")))
                 .contains("403 Insufficient privileges")
@@ -235,8 +236,8 @@ class GateWaitTest {
     }
 
     @Test
-    void aTokenIsSentAsUserWithoutPasswordAndNeverSaid() {
-        server.stands("cart", Status.OK);
+    void tokenIsSentAsBasicUserAndNotShownInErrors() {
+        server.setGate("cart", Status.OK);
         server.with("squ_secret");
         login = new ServiceLogin.Bearer("squ_secret");
         assertThat(gate(project("cart")).gate().status()).isEqualTo(QualityGate.Status.OK);
@@ -259,8 +260,8 @@ class GateWaitTest {
     }
 
     @Test
-    void aServerInMaintenanceIsAskedAgainLater() {
-        server.stands("cart", Status.OK);
+    void serverInMaintenanceIsRetried() {
+        server.setGate("cart", Status.OK);
         server.faults().down(true);
         time.after(Duration.ofMinutes(10), () -> server.faults().down(false));
         assertThat(gate(project("cart")).gate().status()).isEqualTo(QualityGate.Status.OK);
@@ -269,7 +270,7 @@ class GateWaitTest {
     }
 
     @Test
-    void aDeliveryCutsTheWaitShortButIsNotBelieved() {
+    void webhookTriggersPollButItsPayloadIsNotTrusted() {
         String id = server.analyse("cart", "", "", Status.ERROR);
         server.faults().stuck(true);
         CompletableFuture<GateReport> report = wait(task(id));
@@ -283,13 +284,13 @@ class GateWaitTest {
     }
 
     @Test
-    void cancellingEndsEverything() {
+    void cancellingRemovesListenerAndTimers() {
         String id = server.analyse("cart", "", "", Status.OK);
         CompletableFuture<GateReport> report = wait(task(id));
         time.advance(Duration.ofSeconds(3));
         report.cancel(false);
         time.advance(Duration.ofSeconds(3));
-        assertThat(deliveries.listening()).isZero();
+        assertThat(deliveries.listenerCount()).isZero();
         assertThat(time.next()).isEmpty();
     }
 

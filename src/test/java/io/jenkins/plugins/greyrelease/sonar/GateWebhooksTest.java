@@ -55,14 +55,14 @@ class GateWebhooksTest {
     }
 
     @Test
-    void aSignatureIsHmacSha256AsRfc4231HasIt() {
+    void signatureMatchesRfc4231TestVector() {
         byte[] body = "what do ya want for nothing?".getBytes(StandardCharsets.UTF_8);
         assertThat(HexFormat.of().formatHex(Hashes.hmac("Jefe", body)))
                 .isEqualTo("5bdcc146bf60754e6a042426089575c75a003f089d2739839dec58b964ec3843");
     }
 
     @Test
-    void whoWaitsForTheProjectOrTheTaskIsWoken() {
+    void listenersForTheProjectOrTaskAreWoken() {
         listen("cart", "");
         listen("cart", "T1");
         listen("", "T1");
@@ -87,7 +87,7 @@ class GateWebhooksTest {
     }
 
     @Test
-    void withoutASecretNothingIsTaken() {
+    void deliveryIsRejectedIfNoSecretIsConfigured() {
         byte[] body = body(time.now(), "cart", "T1");
         assertThat(deliveries.receive("", signature(body), body)).isEqualTo(Receipt.CLOSED);
     }
@@ -102,7 +102,7 @@ class GateWebhooksTest {
 
     /** SonarQube sends the time of the analysis, which can be set to any date. */
     @Test
-    void thatOfAnAnalysisIsTakenHoweverLongItTook() {
+    void analysisDeliveryIsAcceptedRegardlessOfAge() {
         listen("cart", "");
         Instant analysed = time.now();
         time.advance(Duration.ofHours(2));
@@ -124,7 +124,7 @@ class GateWebhooksTest {
     }
 
     @Test
-    void whatIsSignedAndYetNoDeliveryIsSaidToBeStrange() {
+    void signedButMalformedBodyIsRejected() {
         for (String text : List.of("", "[]", "{", "{\"project\": {\"key\": \"cart\"}}")) {
             byte[] body = text.getBytes(StandardCharsets.UTF_8);
             assertThat(deliveries.receive(SECRET, signature(body), body)).isEqualTo(Receipt.STRANGE);
@@ -132,10 +132,10 @@ class GateWebhooksTest {
     }
 
     @Test
-    void whoDoesNotListenAnyMoreIsNotWoken() {
-        Runnable deaf = deliveries.listen(
+    void unregisteredListenerIsNotWoken() {
+        Runnable unsubscribe = deliveries.listen(
                 new Analysis("cart", Optional.empty(), Optional.empty(), Optional.empty()), () -> woken.add("cart"));
-        deaf.run();
+        unsubscribe.run();
         deliver(deliveries, time.now(), "cart", "T1");
         assertThat(woken).isEmpty();
     }

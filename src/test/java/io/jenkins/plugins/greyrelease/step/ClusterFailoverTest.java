@@ -23,18 +23,18 @@ class ClusterFailoverTest {
     private final Rig rig = new Rig(3, "gd9", "nh").app("cart", 4);
 
     private StepOutcome run(FakeHost host, TaskRunner.Rules rules, Map<String, Object> given) {
-        CompletableFuture<StepOutcome> outcome = begin(host, rules, given);
+        CompletableFuture<StepOutcome> outcome = start(host, rules, given);
         rig.until(outcome::isDone);
         return outcome.join();
     }
 
-    private static CompletableFuture<StepOutcome> begin(
+    private static CompletableFuture<StepOutcome> start(
             FakeHost host, TaskRunner.Rules rules, Map<String, Object> given) {
         return new TaskRunner(ClusterFailoverArgs.from(given), host, rules).start();
     }
 
-    private FakeHost host(ControllerProcess life) {
-        return new FakeHost(rig.fleet(life), life.scheduler(rig.time));
+    private FakeHost host(ControllerProcess process) {
+        return new FakeHost(rig.fleet(process), process.scheduler(rig.time));
     }
 
     private int replicas(String cluster) {
@@ -42,7 +42,7 @@ class ClusterFailoverTest {
     }
 
     @Test
-    void itReturnsWhatWasPlannedAndWhatHasMoved() {
+    void resultListsPlannedAndMovedApps() {
         rig.time.advance(Duration.ofMinutes(2));
 
         StepOutcome outcome = run(host(new ControllerProcess()), TaskRunner.Rules.NONE, MOVE);
@@ -59,23 +59,26 @@ class ClusterFailoverTest {
 
     /** The confirmation is requested only once, even if the process restarts after it. */
     @Test
-    void peopleAreAskedWhetherASilentClusterIsOffAndTheirYesIsKept() {
+    void confirmationThatUnreachableClusterIsOffSurvivesRestart() {
         rig.time.advance(Duration.ofMinutes(2));
         rig.ports.get("gd9").down();
-        ControllerProcess life = new ControllerProcess();
-        FakeHost before = host(life);
-        begin(before, TaskRunner.Rules.NONE, MOVE);
-        rig.until(() -> !before.asked.isEmpty());
-        assertThat(before.asked.keySet()).singleElement().asString().endsWith("Is it certain that gd9 is off?");
-        before.asked.values().forEach(each -> each.complete(new StepOutcome(Status.SUCCESS, "", Map.of())));
+        ControllerProcess process = new ControllerProcess();
+        FakeHost before = host(process);
+        start(before, TaskRunner.Rules.NONE, MOVE);
+        rig.until(() -> !before.approvalRequests.isEmpty());
+        assertThat(before.approvalRequests.keySet())
+                .singleElement()
+                .asString()
+                .endsWith("Is it certain that gd9 is off?");
+        before.approvalRequests.values().forEach(each -> each.complete(new StepOutcome(Status.SUCCESS, "", Map.of())));
         rig.until(() -> replicas("nh") == 8);
-        life.die();
+        process.die();
 
         FakeHost after = host(new ControllerProcess());
         after.notes.putAll(before.notes);
         StepOutcome outcome = run(after, TaskRunner.Rules.NONE, MOVE);
 
-        assertThat(after.asked).isEmpty();
+        assertThat(after.approvalRequests).isEmpty();
         assertThat(outcome.status()).as(outcome.message()).isEqualTo(Status.UNSTABLE);
         assertThat(outcome.result()).containsEntry("outcome", "open").containsEntry("open", List.of("shop/cart"));
         assertThat(replicas("nh")).isEqualTo(8);
@@ -91,8 +94,8 @@ class ClusterFailoverTest {
         Duration switched = null;
         CompletableFuture<StepOutcome> outcome = new CompletableFuture<>();
         for (int restart = 0; restart < 10 && !outcome.isDone(); restart++) {
-            ControllerProcess life = new ControllerProcess();
-            FakeHost host = new FakeHost(rig.fleet(life), life.scheduler(rig.time)) {
+            ControllerProcess process = new ControllerProcess();
+            FakeHost host = new FakeHost(rig.fleet(process), process.scheduler(rig.time)) {
                 @Override
                 public boolean hasBlock() {
                     return true;
@@ -105,7 +108,7 @@ class ClusterFailoverTest {
             };
             host.verdict = CompletableFuture.completedFuture(new ReleaseHooks.Verdict.Passed());
             host.notes.putAll(notes);
-            outcome = begin(host, TaskRunner.Rules.NONE, given);
+            outcome = start(host, TaskRunner.Rules.NONE, given);
             if (switched == null) {
                 rig.until(() -> !host.blocks.isEmpty());
                 switched = rig.time.elapsed();
@@ -116,7 +119,7 @@ class ClusterFailoverTest {
                         .isBetween(Duration.ofMinutes(10), Duration.ofMinutes(11));
                 rig.until(outcome::isDone);
             }
-            life.die();
+            process.die();
             notes = host.notes;
             blocks.addAll(host.blocks);
         }
@@ -126,7 +129,7 @@ class ClusterFailoverTest {
     }
 
     @Test
-    void aFolderThatMayNotUseOneOfTheClustersMayNotMoveAnything() {
+    void failoverIsRejectedIfFolderForbidsOneCluster() {
         rig.time.advance(Duration.ofMinutes(2));
 
         StepOutcome outcome = run(
@@ -142,7 +145,7 @@ class ClusterFailoverTest {
     }
 
     @Test
-    void everythingThatIsWrongWithTheArgumentsIsSaidAtOnce() {
+    void allArgumentErrorsAreReportedTogether() {
         assertThatThrownBy(() -> ClusterFailoverArgs.from(
                         Map.of("from", "gd9", "namespaces", "Shop", "apps", "a b", "hold", "1s", "timeout", "1s")))
                 .hasMessageContaining("to: is missing")

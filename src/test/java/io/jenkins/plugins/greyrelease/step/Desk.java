@@ -37,7 +37,7 @@ public final class Desk implements ApprovalHost {
 
     public final Town people = new Town().group("ops", "alice", "bob", "carol");
     public final List<String> log = Collections.synchronizedList(new ArrayList<>());
-    public final List<VoteRequest> asked = new ArrayList<>();
+    public final List<VoteRequest> prompts = new ArrayList<>();
     private final Scheduler time;
     /** The scheduler of the current simulated process. */
     private SerialScheduler scheduler;
@@ -46,9 +46,9 @@ public final class Desk implements ApprovalHost {
     public final Map<String, String> accounts = new TreeMap<>();
 
     public VoteSubject ballot = BATCH;
-    public String kept;
+    public String stored;
     /** Called for each change of the record. */
-    public BiConsumer<Approval, List<Approval.Note>> onKept = (record, news) -> {};
+    public BiConsumer<Approval, List<Approval.Note>> onStored = (record, newNotes) -> {};
 
     /** The open prompt, or null if there is none. */
     public volatile VoteRequest open;
@@ -86,9 +86,9 @@ public final class Desk implements ApprovalHost {
     /** Creates a new approval. */
     public ApprovalRun run(Map<String, Object> given) {
         ManualApprovalArgs args = ManualApprovalArgs.from(given);
-        Approval begins = ApprovalRun.begin("a1", args, ballot, scheduler.now());
-        kept = ApprovalJson.write(begins);
-        return new ApprovalRun(this, args, begins);
+        Approval created = ApprovalRun.create("a1", args, ballot, scheduler.now());
+        stored = ApprovalJson.write(created);
+        return new ApprovalRun(this, args, created);
     }
 
     /** Simulates a restart, and resumes the approval from its stored record. */
@@ -96,11 +96,11 @@ public final class Desk implements ApprovalHost {
         open = null;
         scheduler.stop();
         scheduler = process();
-        return new ApprovalRun(this, ManualApprovalArgs.from(given), ApprovalJson.read(kept));
+        return new ApprovalRun(this, ManualApprovalArgs.from(given), ApprovalJson.read(stored));
     }
 
     /** Creates a vote on the open prompt. */
-    public Vote says(String person, boolean yes) {
+    public Vote voteBy(String person, boolean yes) {
         return says(person, yes, open == null ? ballot : open.ballot());
     }
 
@@ -120,7 +120,7 @@ public final class Desk implements ApprovalHost {
     }
 
     @Override
-    public Town people() {
+    public Town directory() {
         return people;
     }
 
@@ -132,7 +132,7 @@ public final class Desk implements ApprovalHost {
     @Override
     public void show(VoteRequest question) {
         open = question;
-        asked.add(question);
+        prompts.add(question);
     }
 
     @Override
@@ -146,8 +146,8 @@ public final class Desk implements ApprovalHost {
     }
 
     @Override
-    public void kept(Approval approval, List<Approval.Note> news) {
-        kept = ApprovalJson.write(approval);
-        onKept.accept(approval, news);
+    public void store(Approval approval, List<Approval.Note> newNotes) {
+        stored = ApprovalJson.write(approval);
+        onStored.accept(approval, newNotes);
     }
 }

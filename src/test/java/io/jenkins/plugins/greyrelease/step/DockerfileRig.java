@@ -92,7 +92,7 @@ abstract class DockerfileRig {
         return host(member, BUILDS);
     }
 
-    FakeHost dying(ControllerProcess process) {
+    FakeHost hostInProcess(ControllerProcess process) {
         FleetMember member = new FleetMember(cluster.member().spec(), process.cluster(cluster.port()));
         return host(member, BUILDS, process.scheduler(stage.time));
     }
@@ -102,11 +102,11 @@ abstract class DockerfileRig {
     }
 
     FakeHost host(FleetMember member, BuildsSpec builds, Scheduler scheduler) {
-        FakeHost made = new FakeHost(new Fleet(List.of(member), Optional.of(builds)), scheduler);
-        made.registries = new Registries(List.of(stage.member(test)), other -> Optional.empty());
-        made.workspace = workspace;
-        made.files.putAll(files);
-        return made;
+        FakeHost created = new FakeHost(new Fleet(List.of(member), Optional.of(builds)), scheduler);
+        created.registries = new Registries(List.of(stage.member(test)), other -> Optional.empty());
+        created.workspace = workspace;
+        created.files.putAll(files);
+        return created;
     }
 
     private final Map<String, String> files = new HashMap<>();
@@ -119,16 +119,16 @@ abstract class DockerfileRig {
     }
 
     StepOutcome run(Map<String, Object> arguments) {
-        return stage.end(work(host, arguments).start());
+        return stage.end(runner(host, arguments).start());
     }
 
-    static TaskRunner work(FakeHost host, Map<String, Object> arguments) {
+    static TaskRunner runner(FakeHost host, Map<String, Object> arguments) {
         return new TaskRunner(
                 StepCatalog.task(StepCatalog.BUILD_BASE_IMAGE, arguments).orElseThrow(), host, TaskRunner.Rules.NONE);
     }
 
-    void until(java.util.function.BooleanSupplier holds) {
-        assertThat(stage.time.runUntil(holds, stage.time.elapsed().plus(Duration.ofMinutes(10))))
+    void until(java.util.function.BooleanSupplier condition) {
+        assertThat(stage.time.runUntil(condition, stage.time.elapsed().plus(Duration.ofMinutes(10))))
                 .isTrue();
     }
 

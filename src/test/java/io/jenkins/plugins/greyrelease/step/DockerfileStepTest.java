@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 class DockerfileStepTest extends DockerfileRig {
 
     @Test
-    void aVersionIsBuiltPushedFoundAndReleasedAndNothingIsLeft() {
+    void buildsPushesAndReleasesVersionAndCleansUp() {
         StepOutcome outcome = run(ARGUMENTS);
 
         assertThat(outcome.message()).isEmpty();
@@ -52,8 +52,8 @@ class DockerfileStepTest extends DockerfileRig {
     }
 
     @Test
-    void theBuilderIsGivenWhatItNeedsAndNoMore() {
-        CompletableFuture<StepOutcome> outcome = work(host, ARGUMENTS).start();
+    void builderGetsPinnedBaseAndLabelsAndSecretIsNotLogged() {
+        CompletableFuture<StepOutcome> outcome = runner(host, ARGUMENTS).start();
         until(() -> !all(Kind.SECRET).isEmpty());
 
         assertThat(all(Kind.CONFIG_MAP)).hasSize(2);
@@ -85,7 +85,7 @@ class DockerfileStepTest extends DockerfileRig {
 
     @Test
     void theBuilderGetsATokenForItsRepositoriesAndNoPassword() throws Exception {
-        CompletableFuture<StepOutcome> outcome = work(host, ARGUMENTS).start();
+        CompletableFuture<StepOutcome> outcome = runner(host, ARGUMENTS).start();
         String secret = secret();
         String password = Base64.getEncoder().encodeToString(("robot$release:" + Stage.SECRET).getBytes());
         assertThat(secret).doesNotContain(Stage.SECRET).doesNotContain(password);
@@ -107,7 +107,7 @@ class DockerfileStepTest extends DockerfileRig {
     }
 
     @Test
-    void aTokenThatDoesNotOutlastTheBuildIsNotEnough() {
+    void fallsBackToPasswordIfTokenExpiresBeforeBuildTimeout() {
         BuildsSpec longer = new BuildsSpec(
                 BUILDS.cluster(),
                 BUILDS.namespace(),
@@ -120,7 +120,7 @@ class DockerfileStepTest extends DockerfileRig {
                 Duration.ofHours(2),
                 Optional.empty());
         host = host(cluster.member(), longer);
-        CompletableFuture<StepOutcome> outcome = work(host, ARGUMENTS).start();
+        CompletableFuture<StepOutcome> outcome = runner(host, ARGUMENTS).start();
         assertThat(secret()).contains("\"auth\"").doesNotContain("registrytoken");
         assertThat(stage.end(outcome).status()).isEqualTo(Status.SUCCESS);
         assertThat(host.log)
@@ -130,7 +130,7 @@ class DockerfileStepTest extends DockerfileRig {
     }
 
     @Test
-    void buildsMayHaveAnAccountOfTheirOwn() {
+    void buildsCanUseDedicatedAccount() {
         BuildsSpec own = new BuildsSpec(
                 BUILDS.cluster(),
                 BUILDS.namespace(),
@@ -151,7 +151,7 @@ class DockerfileStepTest extends DockerfileRig {
                         member.registry(),
                         member.client(),
                         () -> new ServiceLogin.Basic(credentials, "narrow")));
-        CompletableFuture<StepOutcome> outcome = work(host, ARGUMENTS).start();
+        CompletableFuture<StepOutcome> outcome = runner(host, ARGUMENTS).start();
         assertThat(secret()).contains(Base64.getEncoder().encodeToString("builds:narrow".getBytes()));
         assertThat(stage.end(outcome).status()).isEqualTo(Status.SUCCESS);
         assertThat(host.log).noneMatch(line -> line.contains("which a RUN could read"));
@@ -160,7 +160,7 @@ class DockerfileStepTest extends DockerfileRig {
     @Test
     void anImageThatHasToBeScannedFirstIsWaitedFor() {
         test.as(KnownRegistries.preventing("base"));
-        CompletableFuture<StepOutcome> outcome = work(host, ARGUMENTS).start();
+        CompletableFuture<StepOutcome> outcome = runner(host, ARGUMENTS).start();
         stage.time.runUntil(
                 () -> host.log.stream().anyMatch(line -> line.endsWith("configured policy; it is waited for")),
                 stage.time.elapsed().plus(Duration.ofHours(1)));
@@ -170,7 +170,7 @@ class DockerfileStepTest extends DockerfileRig {
     }
 
     @Test
-    void aVersionStaysWhatItIs() {
+    void existingVersionIsNotOverwritten() {
         run(ARGUMENTS);
         assertThat(run(ARGUMENTS).status()).isEqualTo(Status.SUCCESS);
         Map<String, Object> other = new HashMap<>(ARGUMENTS);
@@ -183,11 +183,11 @@ class DockerfileStepTest extends DockerfileRig {
     }
 
     @Test
-    void stoppedItDeletesItsJobAndSetsNoTag() {
-        TaskRunner work = work(host, ARGUMENTS);
-        CompletableFuture<StepOutcome> outcome = work.start();
+    void stopDeletesJobAndSetsNoTag() {
+        TaskRunner runner = runner(host, ARGUMENTS);
+        CompletableFuture<StepOutcome> outcome = runner.start();
         until(() -> host.log.stream().anyMatch(line -> line.startsWith("#1")));
-        work.stop("ada");
+        runner.stop("ada");
 
         assertThat(stage.end(outcome).status()).isEqualTo(Status.ABORTED);
         assertThat(stage.end(outcome).message()).contains("stopped by ada");
@@ -196,7 +196,7 @@ class DockerfileStepTest extends DockerfileRig {
     }
 
     @Test
-    void whatABuilderSaysIsNotBelieved() {
+    void digestReportedByBuilderIsVerified() {
         builder(ContainerWork.succeeds(Duration.ofSeconds(5), "sha256:" + "a".repeat(64), List.of()));
         assertThat(run(ARGUMENTS).message()).contains("says that it pushed", "does not have it in base/php");
 
@@ -211,7 +211,7 @@ class DockerfileStepTest extends DockerfileRig {
     }
 
     @Test
-    void whatIgnoredFilesHoldIsNotSentAndCredentialsAreRefused() throws IOException {
+    void credentialFilesAreRejectedUnlessInDockerignore() throws IOException {
         write("bases/php/.env", "PASSWORD=geheim");
         StepOutcome refused = run(ARGUMENTS);
         assertThat(refused.message()).contains("bases/php/.env (").doesNotContain("geheim");
@@ -222,7 +222,7 @@ class DockerfileStepTest extends DockerfileRig {
     }
 
     @Test
-    void aContextThatIsTooBigIsRefusedWithItsSize() throws IOException {
+    void oversizedContextIsRejectedWithItsSize() throws IOException {
         byte[] noise = new byte[9 << 20];
         new SplittableRandom(1).nextBytes(noise);
         Files.write(workspace.resolve("bases/php/conf/big"), noise);
@@ -233,14 +233,14 @@ class DockerfileStepTest extends DockerfileRig {
     }
 
     @Test
-    void aDockerfileMayBeNamedItselfAndABaseHasToBeThere() throws IOException {
+    void dockerfilePathIsAcceptedAndMissingBaseIsReported() throws IOException {
         write("web/alpine.Dockerfile", "FROM test.example/os/alpine:3\n");
         StepOutcome outcome = run(Map.of("type", "web", "definition", "web/alpine.Dockerfile", "tag", "1"));
         assertThat(outcome.message()).contains("test.example/os/alpine:3", "is not there");
     }
 
     @Test
-    void withoutAPlaceToBuildTheStepIsRefused() {
+    void stepIsRejectedWithoutBuildClusterOrDefinition() {
         host = new FakeHost(new Fleet(List.of(cluster.member())), stage.time);
         host.registries = new Registries(List.of(stage.member(test)), other -> Optional.empty());
         host.files.put("bases/php/Dockerfile", "FROM scratch\n");
@@ -257,10 +257,10 @@ class DockerfileStepTest extends DockerfileRig {
     }
 
     @Test
-    void whereADockerfileIsBuiltHasToBeAllowedToTheJob() {
-        List<String> asked = new ArrayList<>();
+    void jobMustBeAllowedToUseBuildCluster() {
+        List<String> ruleChecks = new ArrayList<>();
         TaskRunner.Rules rules = (namespace, clusters, pushes) -> {
-            asked.add(namespace + " " + clusters + " " + pushes);
+            ruleChecks.add(namespace + " " + clusters + " " + pushes);
             return clusters.isEmpty() ? List.of() : List.of("the folder allows no " + clusters);
         };
         Map<String, Object> named = new HashMap<>(ARGUMENTS);
@@ -277,7 +277,7 @@ class DockerfileStepTest extends DockerfileRig {
                     .isEqualTo("bases/php/Dockerfile: Dockerfiles are built in namespace image-builds of cluster"
                             + " build-a:\nthe folder allows no [build-a]");
         }
-        assertThat(asked)
+        assertThat(ruleChecks)
                 .containsExactly(
                         " [] [test/base/php]",
                         "image-builds [build-a] [test/base/php]",
@@ -288,7 +288,7 @@ class DockerfileStepTest extends DockerfileRig {
     }
 
     @Test
-    void aDefinitionWithoutDockerfileIsBuiltInNoCluster() throws IOException {
+    void imageYamlBuildNeedsNoCluster() throws IOException {
         write("bases/web/image.yaml", "from: scratch\nuser: \"1000\"\n");
         TaskRunner.Rules rules = (namespace, clusters, pushes) ->
                 clusters.isEmpty() ? List.of() : List.of("the folder allows no " + clusters);

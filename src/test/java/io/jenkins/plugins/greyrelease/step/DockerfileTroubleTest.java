@@ -41,33 +41,33 @@ class DockerfileTroubleTest extends DockerfileRig {
     }
 
     @Test
-    void aBuildThatWantsMoreMemoryThanItHasIsToldSo() {
+    void outOfMemoryIsReportedWithTheLimit() {
         builder(ContainerWork.runsOutOfMemory(Duration.ofSeconds(5), List.of("#5 RUN make -j99")));
         assertThat(run(ARGUMENTS).message()).contains("more than its memory of 4Gi", "'memory'", "#5 RUN make -j99");
     }
 
     @Test
-    void aBuildThatTakesTooLongIsEnded() {
+    void buildIsStoppedAtTimeout() {
         builder(ContainerWork.succeeds(Duration.ofHours(2), "", List.of()));
         assertThat(run(ARGUMENTS).message()).contains("took longer than 30m", "'timeout'");
         assertNothingIsLeft();
     }
 
     @Test
-    void aBuilderThatCannotBePulledIsGivenUpAfterAWhile() {
+    void buildFailsEventuallyIfBuilderImageCannotBePulled() {
         cluster.images().set("*buildkit*", ImageBehaviour.NORMAL.pullsNever());
-        Duration begun = stage.time.elapsed();
+        Duration started = stage.time.elapsed();
         StepOutcome outcome = run(ARGUMENTS);
 
         assertThat(outcome.message()).contains("test.example/tools/buildkit:rootless cannot be pulled", "'image'");
-        assertThat(stage.time.elapsed().minus(begun)).isLessThan(Duration.ofMinutes(10));
+        assertThat(stage.time.elapsed().minus(started)).isLessThan(Duration.ofMinutes(10));
         assertThat(host.log)
                 .anyMatch(line -> line.startsWith("the build waits: ") && line.contains("cannot be pulled"));
         assertNothingIsLeft();
     }
 
     @Test
-    void aBuildWithoutAnyNodeWaitsAndSaysWhatItWaitsFor() {
+    void unschedulableBuildTimesOutWithTheReason() {
         BuildsSpec big = new BuildsSpec(
                 "build-a",
                 NAMESPACE,
@@ -86,7 +86,7 @@ class DockerfileTroubleTest extends DockerfileRig {
     }
 
     @Test
-    void withoutRoomInTheQuotaNothingIsCreated() {
+    void insufficientQuotaFailsBeforeAnythingIsCreated() {
         quota("2");
         BuildsSpec builds = new BuildsSpec(
                 "build-a",
@@ -109,7 +109,7 @@ class DockerfileTroubleTest extends DockerfileRig {
 
     @Test
     void aQuotaThatIsUsedUpMeanwhileIsWaitedFor() {
-        CompletableFuture<StepOutcome> outcome = work(host, ARGUMENTS).start();
+        CompletableFuture<StepOutcome> outcome = runner(host, ARGUMENTS).start();
         until(() -> !all(Kind.JOB).isEmpty());
         quota("1");
         stage.time.advance(Duration.ofMinutes(1));
@@ -120,7 +120,7 @@ class DockerfileTroubleTest extends DockerfileRig {
     }
 
     @Test
-    void missingRightsAreAllNamedBeforeAnythingIsCreated() {
+    void allMissingPermissionsAreReported() {
         cluster.server().rbac().deny(SimulatedClusterPort.WHO, new Rbac.Rule("create", "jobs", NAMESPACE));
         cluster.server().rbac().deny(SimulatedClusterPort.WHO, new Rbac.Rule("get", "pods/log", NAMESPACE));
 
@@ -129,10 +129,10 @@ class DockerfileTroubleTest extends DockerfileRig {
     }
 
     @Test
-    void aLogThatIsCutGoesOnWhereItWas() {
+    void interruptedLogResumesWithoutGapsOrDuplicates() {
         List<String> lines =
                 IntStream.range(0, 60).mapToObj(i -> "#" + i + " step").toList();
-        CompletableFuture<StepOutcome> outcome = work(host, ARGUMENTS).start();
+        CompletableFuture<StepOutcome> outcome = runner(host, ARGUMENTS).start();
         cluster.images()
                 .work(
                         "*buildkit*",
@@ -153,8 +153,8 @@ class DockerfileTroubleTest extends DockerfileRig {
     }
 
     @Test
-    void aClusterThatIsAwayForAWhileHoldsTheBuildUp() {
-        CompletableFuture<StepOutcome> outcome = work(host, ARGUMENTS).start();
+    void buildWaitsForTemporarilyUnreachableCluster() {
+        CompletableFuture<StepOutcome> outcome = runner(host, ARGUMENTS).start();
         until(() -> host.log.stream().anyMatch(line -> line.startsWith("#1")));
         cluster.port().down();
         stage.time.advance(Duration.ofMinutes(4));
@@ -166,7 +166,7 @@ class DockerfileTroubleTest extends DockerfileRig {
     }
 
     @Test
-    void afterADeathAtAnyCallTheBuildGoesOnWithTheJobThatIsThere() {
+    void buildResumesAfterProcessIsKilledAtAnyCall() {
         for (int number = 1; number <= 9; number++) {
             for (ControllerProcess.Moment moment : ControllerProcess.Moment.values()) {
                 int tag = number * 10 + moment.ordinal();
@@ -174,7 +174,7 @@ class DockerfileTroubleTest extends DockerfileRig {
                 arguments.put("tag", "8." + tag);
                 ControllerProcess first = new ControllerProcess();
                 first.dieAt(call -> !call.verb().equals("watch"), number, moment);
-                work(dying(first), arguments).start();
+                runner(hostInProcess(first), arguments).start();
                 stage.time.advance(Duration.ofSeconds(20));
 
                 assertThat(run(arguments).message()).as("death at call %s", tag).isEmpty();
@@ -185,27 +185,27 @@ class DockerfileTroubleTest extends DockerfileRig {
     }
 
     @Test
-    void writesThatFailForAWhileAreTriedAgain() {
-        FaultyCluster.Active trouble = cluster.port()
-                .begin(Fault.always(Fault.WRITES, Fault.serverError()).times(3));
+    void transientWriteFailuresAreRetried() {
+        FaultyCluster.Active fault = cluster.port()
+                .start(Fault.always(Fault.WRITES, Fault.serverError()).times(3));
         assertThat(run(ARGUMENTS).message()).isEmpty();
-        assertThat(trouble.hits()).isEqualTo(3);
+        assertThat(fault.hits()).isEqualTo(3);
         assertNothingIsLeft();
     }
 
     @Test
-    void anAnswerThatIsLostIsNoHarm() {
-        FaultyCluster.Active trouble = cluster.port()
-                .begin(Fault.always(call -> call.verb().equals("create"), new FaultEffect.LoseAnswer())
+    void lostCreateResponseIsHarmless() {
+        FaultyCluster.Active fault = cluster.port()
+                .start(Fault.always(call -> call.verb().equals("create"), new FaultEffect.LoseAnswer())
                         .times(5));
         assertThat(run(ARGUMENTS).message()).isEmpty();
-        assertThat(trouble.hits()).isEqualTo(5);
+        assertThat(fault.hits()).isEqualTo(5);
         assertNothingIsLeft();
     }
 
     @Test
-    void aJobThatSomebodyDeletesIsMissed() {
-        CompletableFuture<StepOutcome> outcome = work(host, ARGUMENTS).start();
+    void externallyDeletedJobIsReported() {
+        CompletableFuture<StepOutcome> outcome = runner(host, ARGUMENTS).start();
         until(() -> host.log.stream().anyMatch(line -> line.startsWith("#1")));
         String job = all(Kind.JOB).get(0).getMetadata().getName();
         cluster.server().delete("kubectl", Kind.JOB, NAMESPACE, job, DeleteOptions.BACKGROUND);
@@ -214,20 +214,20 @@ class DockerfileTroubleTest extends DockerfileRig {
     }
 
     @Test
-    void theRightsOfTheExampleAreEnoughAndAllOfThemAreNeeded() {
+    void exampleRbacRulesAreSufficientAndMinimal() {
         Granted granted = new Granted("image-builds.yaml").in(cluster.server(), NAMESPACE);
         assertThat(run(ARGUMENTS).message()).isEmpty();
-        granted.assertAllOfItIsNeeded();
+        granted.assertAllPermissionsUsed();
     }
 
     @Test
-    void whatWasLeftBehindBeforeItBeganIsClearedAwayByALaterBuild() {
+    void laterBuildDeletesLeftoversOfKilledBuild() {
         ControllerProcess dies = new ControllerProcess();
         dies.dieAt(
                 call -> call.verb().equals("create") && call.kind().equals(Kind.SECRET),
                 1,
                 ControllerProcess.Moment.AFTER);
-        work(dying(dies), ARGUMENTS).start();
+        runner(hostInProcess(dies), ARGUMENTS).start();
         stage.time.advance(Duration.ofHours(20));
         Map<String, Object> other = new HashMap<>(ARGUMENTS);
         other.put("tag", "8.2");
@@ -241,7 +241,7 @@ class DockerfileTroubleTest extends DockerfileRig {
     }
 
     @Test
-    void credentialsThatSomebodyPrintsAreNotShown() {
+    void credentialsInBuildOutputAreMasked() {
         builder(ContainerWork.fails(Duration.ofSeconds(5), 1, List.of("#5 RUN env: PASSWORD=" + Stage.SECRET)));
         StepOutcome outcome = run(ARGUMENTS);
         assertThat(outcome.message()).contains("#5 RUN env: PASSWORD=****").doesNotContain(Stage.SECRET);
@@ -249,7 +249,7 @@ class DockerfileTroubleTest extends DockerfileRig {
     }
 
     @Test
-    void ofAClusterThatNeverAnswersNothingIsSaidToBeLeftBehind() {
+    void unreachableClusterIsNotReportedAsHavingLeftovers() {
         cluster.port().down();
         assertThat(run(ARGUMENTS).message())
                 .contains("cluster build-a", "connection refused")

@@ -42,7 +42,7 @@ public class FakeHost implements StepEnvironment {
     public final Map<String, String> variables = new TreeMap<>();
 
     /** The enclosing release, or null if there is none or it has not been resumed yet. */
-    public Release surrounding;
+    public Release enclosingRelease;
 
     /** The values that the step has stored. */
     public final Map<String, String> notes = new TreeMap<>();
@@ -50,15 +50,15 @@ public class FakeHost implements StepEnvironment {
     public Registries registries = Registries.NONE;
 
     /** The outcome of each approval request, by message. */
-    public final Map<String, CompletableFuture<StepOutcome>> asked = new LinkedHashMap<>();
+    public final Map<String, CompletableFuture<StepOutcome>> approvalRequests = new LinkedHashMap<>();
 
-    public RunNotifier news;
+    public RunNotifier notifier;
 
     /** The directory whose files become layers, or null if there is none. */
     Path workspace;
 
     /** The counter for generated IDs. Concurrent processes must start at different values. */
-    int named;
+    int idCounter;
 
     private final Scheduler scheduler;
 
@@ -76,7 +76,7 @@ public class FakeHost implements StepEnvironment {
     public FakeHost(Fleet fleet, Scheduler scheduler) {
         this.fleet = fleet;
         this.scheduler = scheduler;
-        this.news = RunNotifiers.nobody(scheduler);
+        this.notifier = RunNotifiers.none(scheduler);
     }
 
     @Override
@@ -100,8 +100,8 @@ public class FakeHost implements StepEnvironment {
     }
 
     @Override
-    public RunNotifier news() {
-        return news;
+    public RunNotifier notifier() {
+        return notifier;
     }
 
     @Override
@@ -111,7 +111,7 @@ public class FakeHost implements StepEnvironment {
 
     @Override
     public CompletableFuture<StepOutcome> ask(String message) {
-        return asked.computeIfAbsent(message, same -> new CompletableFuture<>());
+        return approvalRequests.computeIfAbsent(message, same -> new CompletableFuture<>());
     }
 
     @Override
@@ -126,7 +126,7 @@ public class FakeHost implements StepEnvironment {
 
     @Override
     public Ids ids() {
-        return length -> "h" + String.format("%0" + (length - 1) + "d", ++named);
+        return length -> "h" + String.format("%0" + (length - 1) + "d", ++idCounter);
     }
 
     @Override
@@ -160,8 +160,8 @@ public class FakeHost implements StepEnvironment {
     }
 
     @Override
-    public Optional<Release> surrounding() {
-        return Optional.ofNullable(surrounding);
+    public Optional<Release> enclosingRelease() {
+        return Optional.ofNullable(enclosingRelease);
     }
 
     @Override

@@ -72,7 +72,7 @@ class ImageStepsTest {
     }
 
     @Test
-    void aDefinitionThatIsWrongIsRefusedWithItsLines() {
+    void invalidDefinitionIsRejectedWithLineNumbers() {
         host.files.put("bases/java/image.yaml", "from: scratch\nuzer: root\nports: [x]\n");
         StepOutcome outcome =
                 run(StepCatalog.BUILD_BASE_IMAGE, Map.of("type", "web", "definition", "bases/java", "tag", "1"));
@@ -113,7 +113,7 @@ class ImageStepsTest {
     }
 
     @Test
-    void anUnknownRegistryIsNamedWithThoseThatThereAre() {
+    void unknownRegistryIsReportedWithSuggestion() {
         StepOutcome outcome = run(
                 StepCatalog.BUILD_IMAGE,
                 Map.of("app", "cart", "type", "web", "artifact", "dist", "tag", "1", "registry", "tset"));
@@ -122,18 +122,18 @@ class ImageStepsTest {
     }
 
     @Test
-    void stoppedItIsAbortedAndNothingIsTagged() {
-        TaskRunner work =
-                work(StepCatalog.BUILD_BASE_IMAGE, Map.of("type", "web", "definition", "bases/java", "tag", "1"));
-        var outcome = work.start();
+    void stopAbortsBuildAndSetsNoTag() {
+        TaskRunner runner =
+                runner(StepCatalog.BUILD_BASE_IMAGE, Map.of("type", "web", "definition", "bases/java", "tag", "1"));
+        var outcome = runner.start();
         stage.time.runUntil(() -> stage.traffic(test).requests() > 0, Duration.ofMinutes(1));
-        work.stop("ada");
+        runner.stop("ada");
         assertThat(stage.end(outcome).status()).isEqualTo(Status.ABORTED);
         assertThat(test.digest("base/web", "1")).isEmpty();
     }
 
     @Test
-    void allBadArgumentsAreSaidTogether() {
+    void allArgumentErrorsAreReportedTogether() {
         Map<String, Object> given = new HashMap<>();
         given.put("app", "Cart");
         given.put("type", "web");
@@ -165,7 +165,7 @@ class ImageStepsTest {
     }
 
     @Test
-    void anApplicationTakesThePlaceOfNoBaseImageHoweverItIsSpelled() {
+    void appImageCannotOverwriteBaseImageByAnyPath() {
         for (Map<String, Object> where : List.<Map<String, Object>>of(
                 Map.of("app", "base/tomcat"),
                 Map.of("app", "shop/base/tomcat"),
@@ -187,7 +187,7 @@ class ImageStepsTest {
     }
 
     @Test
-    void theTimeOfTheCommitIsReadInBothForms() {
+    void createdAcceptsIso8601AndEpochSeconds() {
         for (String time : List.of("2026-05-04T12:00:00+02:00", "1777888800")) {
             assertThat(((BuildBaseImageArgs) StepCatalog.task(
                                             StepCatalog.BUILD_BASE_IMAGE,
@@ -199,11 +199,11 @@ class ImageStepsTest {
         }
     }
 
-    private TaskRunner work(StepSpec step, Map<String, Object> arguments) {
+    private TaskRunner runner(StepSpec step, Map<String, Object> arguments) {
         return new TaskRunner(StepCatalog.task(step, arguments).orElseThrow(), host, TaskRunner.Rules.NONE);
     }
 
     private StepOutcome run(StepSpec step, Map<String, Object> arguments) {
-        return stage.end(work(step, arguments).start());
+        return stage.end(runner(step, arguments).start());
     }
 }

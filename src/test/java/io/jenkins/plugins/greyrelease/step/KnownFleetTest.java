@@ -40,7 +40,7 @@ class KnownFleetTest {
         time.advance(Duration.ofMinutes(1));
     }
 
-    private String refusal() {
+    private String rejectionMessage() {
         var outcome = new TaskRunner(HpaPolicyArgs.from(arguments), new FakeHost(fleet, time), FOLDER).start();
         time.advance(Duration.ofSeconds(1));
         assertThat(outcome).isDone();
@@ -49,46 +49,46 @@ class KnownFleetTest {
     }
 
     @Test
-    void whereTheJobMayReleaseNowhereNoClusterIsAsked() {
-        Cluster silent = (Cluster) Proxy.newProxyInstance(
+    void noClusterIsCalledIfJobMayUseNone() {
+        Cluster forbiddenCluster = (Cluster) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {Cluster.class}, (cluster, method, values) -> {
                     throw new AssertionError("it was asked for " + method.getName());
                 });
         fleet = new Fleet(simulated.fleet().members().stream()
-                .map(member -> new FleetMember(member.spec(), silent))
+                .map(member -> new FleetMember(member.spec(), forbiddenCluster))
                 .toList());
         arguments.put("namespace", "web");
-        assertThat(refusal()).isEqualTo("the folder does not allow cluster '*'; it allows gd9-a in shop");
+        assertThat(rejectionMessage()).isEqualTo("the folder does not allow cluster '*'; it allows gd9-a in shop");
     }
 
     @Test
-    void whereTheAppRunsOnlyElsewhereItIsNotFound() {
+    void appOnlyInHiddenClusterIsNotFound() {
         runsIn("nh-a");
-        assertThat(refusal())
+        assertThat(rejectionMessage())
                 .isEqualTo(
                         "no cluster of the fleet runs deployment/cart in namespace shop; check both names. The fleet has [gd9-a]");
     }
 
     @Test
-    void whereItRunsElsewhereTooTheOthersAreNotNamed() {
+    void hiddenClustersThatRunTheAppAreNotNamed() {
         runsIn("gd9-a");
         runsIn("nh-a");
-        assertThat(refusal())
+        assertThat(rejectionMessage())
                 .contains("Set 'clusters' to one or more of: gd9-a")
                 .doesNotContain("nh-a");
     }
 
     @Test
-    void aMistypedNameShowsNoOthers() {
+    void mistypedNameRevealsNoHiddenCluster() {
         arguments.put("clusters", "nh-b");
-        assertThat(refusal()).contains("(known: gd9-a)").doesNotContain("nh-a");
+        assertThat(rejectionMessage()).contains("(known: gd9-a)").doesNotContain("nh-a");
         arguments.put("clusters", "idc:nowhere");
-        assertThat(refusal()).doesNotContain("nh");
+        assertThat(rejectionMessage()).doesNotContain("nh");
     }
 
     @Test
-    void aNameThatWasGivenIsRefusedByTheFolder() {
+    void explicitlyNamedClusterIsRejectedByFolderRules() {
         arguments.put("clusters", "nh-a");
-        assertThat(refusal()).isEqualTo("the folder does not allow cluster 'nh-a'; it allows gd9-a in shop");
+        assertThat(rejectionMessage()).isEqualTo("the folder does not allow cluster 'nh-a'; it allows gd9-a in shop");
     }
 }

@@ -26,24 +26,24 @@ class NodeMaintenanceTest {
 
     private final Rig rig = new Rig(3, "gd9").app("cart", 4).settled();
 
-    private FakeHost host(ControllerProcess life) {
-        FakeHost host = new FakeHost(rig.fleet(life), life.scheduler(rig.time));
+    private FakeHost host(ControllerProcess process) {
+        FakeHost host = new FakeHost(rig.fleet(process), process.scheduler(rig.time));
         host.verdict = CompletableFuture.completedFuture(new Verdict.Passed());
         return host;
     }
 
-    private static TaskRunner work(FakeHost host, Map<String, Object> given) {
+    private static TaskRunner runner(FakeHost host, Map<String, Object> given) {
         return new TaskRunner(NodeMaintenanceArgs.from(given), host, TaskRunner.Rules.NONE);
     }
 
     private StepOutcome run(FakeHost host, Map<String, Object> given) {
-        CompletableFuture<StepOutcome> outcome = work(host, given).start();
+        CompletableFuture<StepOutcome> outcome = runner(host, given).start();
         rig.until(outcome::isDone);
         return outcome.join();
     }
 
     @Test
-    void theBlockSeesItsNodesAndTheStepReturnsWhatWasDone() {
+    void blockGetsItsNodesAndResultListsRounds() {
         FakeHost host = host(new ControllerProcess());
         StepOutcome outcome = run(host, TWO);
         assertThat(outcome.status()).isEqualTo(Status.SUCCESS);
@@ -58,15 +58,15 @@ class NodeMaintenanceTest {
 
     /** A running block is rejoined only if it is requested with the same label and environment. */
     @Test
-    void afterARestartTheSameBlockIsAskedForInTheSameWords() {
-        ControllerProcess life = new ControllerProcess();
-        FakeHost before = host(life);
+    void blockHasSameLabelAndEnvironmentAfterRestart() {
+        ControllerProcess process = new ControllerProcess();
+        FakeHost before = host(process);
         before.verdict = new CompletableFuture<>();
         Map<String, Object> three =
                 Map.of("cluster", "gd9", "nodes", List.of("gd9-node-1", "gd9-node-2", "gd9-node-4"), "maxParallel", 2);
-        work(before, three).start();
+        runner(before, three).start();
         rig.until(() -> before.blocks.size() == 1);
-        life.die();
+        process.die();
         FakeHost after = host(new ControllerProcess());
         assertThat(run(after, three).status()).isEqualTo(Status.SUCCESS);
         assertThat(after.blocks).hasSize(2);
@@ -75,33 +75,33 @@ class NodeMaintenanceTest {
 
     /** Both steps lose their process, and the one that was waiting restarts first. */
     @Test
-    void ofTwoThatAskForTheSameTheOneWhoseBlockWorksGoesFirstAfterARestart() {
-        ControllerProcess life = new ControllerProcess();
-        FakeHost works = host(life);
-        works.verdict = new CompletableFuture<>();
-        work(works, TWO).start();
-        rig.until(() -> works.blocks.size() == 1);
-        FakeHost waits = host(life);
-        waits.named = 100;
-        work(waits, TWO).start();
+    void stepWithRunningBlockGoesBeforeWaitingStepAfterRestart() {
+        ControllerProcess process = new ControllerProcess();
+        FakeHost working = host(process);
+        working.verdict = new CompletableFuture<>();
+        runner(working, TWO).start();
+        rig.until(() -> working.blocks.size() == 1);
+        FakeHost waiting = host(process);
+        waiting.idCounter = 100;
+        runner(waiting, TWO).start();
         rig.time.advance(Duration.ofMinutes(1));
-        life.die();
+        process.die();
 
         ControllerProcess next = new ControllerProcess();
         FakeHost second = host(next);
-        second.named = 200;
-        second.notes.putAll(waits.notes);
-        CompletableFuture<StepOutcome> other = work(second, TWO).start();
+        second.idCounter = 200;
+        second.notes.putAll(waiting.notes);
+        CompletableFuture<StepOutcome> other = runner(second, TWO).start();
         rig.time.advance(Duration.ofSeconds(5));
         FakeHost first = host(next);
-        first.named = 300;
-        first.notes.putAll(works.notes);
+        first.idCounter = 300;
+        first.notes.putAll(working.notes);
         first.verdict = new CompletableFuture<>();
-        CompletableFuture<StepOutcome> outcome = work(first, TWO).start();
+        CompletableFuture<StepOutcome> outcome = runner(first, TWO).start();
         rig.until(() -> !first.blocks.isEmpty() || !second.blocks.isEmpty());
         rig.time.advance(Duration.ofMinutes(3));
         assertThat(second.blocks).isEmpty();
-        assertThat(first.blocks).isEqualTo(works.blocks);
+        assertThat(first.blocks).isEqualTo(working.blocks);
         first.verdict.complete(new Verdict.Passed());
         rig.until(() -> outcome.isDone() && other.isDone());
 
@@ -120,7 +120,7 @@ class NodeMaintenanceTest {
     }
 
     @Test
-    void everythingThatIsWrongWithTheArgumentsIsSaidAtOnce() {
+    void allArgumentErrorsAreReportedTogether() {
         assertThatThrownBy(() -> NodeMaintenanceArgs.from(
                         Map.of("nodes", "a b", "maxParallel", 0, "drainTimeout", "0", "emptyDir", "keep")))
                 .hasMessageContaining("cluster: is missing")
@@ -136,11 +136,11 @@ class NodeMaintenanceTest {
         NodeMaintenanceArgs args = NodeMaintenanceArgs.from(Map.of("cluster", "gd9", "nodes", "pool=blue,zone=a"));
         assertThat(args.maxParallel()).isEqualTo(1);
         assertThat(args.drainTimeout()).isEqualTo(Duration.ofMinutes(30));
-        assertThat(args.pods()).isEqualTo(EvictionTerms.USUAL);
+        assertThat(args.pods()).isEqualTo(EvictionTerms.DEFAULT);
     }
 
     @Test
-    void itWorksOnOneClusterWhoseNamespacesAreAllOpen() {
+    void clusterWithRestrictedNamespacesIsRejected() {
         FleetMember open = rig.fleet(new ControllerProcess()).members().get(0);
         ClusterSpec narrow = new ClusterSpec(
                 "nh",

@@ -16,14 +16,14 @@ import org.junit.jupiter.api.Test;
 class OtherArgsTest {
 
     @Test
-    void aRollbackGoesToTheVersionBeforeAllAtOnce() {
+    void rollbackDefaultsToPreviousVersionInOneBatch() {
         RollbackArgs args = RollbackArgs.from(Map.of("app", "cart"));
         assertThat(args.batches().sizes()).containsExactly(new BatchSize.Percent(100));
         assertThat(args.spec(List.of("a")).change()).isEqualTo(new ReleaseSpec.Change.Earlier(Optional.empty()));
     }
 
     @Test
-    void whereNoClustersAreNamedTheLastOneGoesBackFirst() {
+    void rollbackReversesClusterOrderUnlessClustersAreNamed() {
         assertThat(RollbackArgs.from(Map.of("app", "cart"))
                         .spec(List.of("gd9-a", "gd9-b"))
                         .clusters())
@@ -35,7 +35,7 @@ class OtherArgsTest {
     }
 
     @Test
-    void aRollbackTakesARevisionOrAnImage() {
+    void rollbackAcceptsRevisionOrImage() {
         assertThat(RollbackArgs.from(Map.of("app", "cart", "to", 7)).to()).contains("7");
         assertThat(RollbackArgs.from(Map.of("app", "cart", "to", "shop/cart:1.3"))
                         .to())
@@ -45,10 +45,10 @@ class OtherArgsTest {
     }
 
     @Test
-    void aRollbackGoesOverTheClustersAsItIsAsked() {
-        ReleaseSpec usual = RollbackArgs.from(Map.of("app", "cart")).spec(List.of("a", "b"));
-        assertThat(usual.batches().spread()).isEqualTo(Spread.SEQUENCE);
-        assertThat(usual.batches().maxParallel()).isEqualTo(1);
+    void rollbackHonoursSpreadAndMaxParallel() {
+        ReleaseSpec defaults = RollbackArgs.from(Map.of("app", "cart")).spec(List.of("a", "b"));
+        assertThat(defaults.batches().spread()).isEqualTo(Spread.SEQUENCE);
+        assertThat(defaults.batches().maxParallel()).isEqualTo(1);
         assertThat(RollbackArgs.from(Map.of("app", "cart", "maxParallel", 5))
                         .spec(List.of("a", "b"))
                         .batches()
@@ -64,7 +64,7 @@ class OtherArgsTest {
     }
 
     @Test
-    void everyStepOfTheDesignIsKnown() {
+    void catalogListsStepsAndTheirParameters() {
         assertThat(StepCatalog.all())
                 .extracting(StepSpec::name)
                 .containsSubsequence(
@@ -93,8 +93,8 @@ class OtherArgsTest {
                         "force",
                         "dryRun");
         assertThat(StepCatalog.CANARY_BATCH.parameters())
-                .allMatch(p ->
-                        !p.help().isBlank() && p.isRequired() == p.otherwise().isEmpty()
-                                || List.of("image", "manifest").contains(p.name()));
+                .allMatch(p -> !p.help().isBlank()
+                                && p.isRequired() == p.defaultDescription().isEmpty()
+                        || List.of("image", "manifest").contains(p.name()));
     }
 }

@@ -32,7 +32,7 @@ class PipelineValuesTest {
     }
 
     @Test
-    void whatAStepIsUsuallyGivenStaysAsItIs() {
+    void plainValuesArePreserved() {
         Map<String, Object> given = new LinkedHashMap<>();
         given.put("labels", List.of("a", 1, 2L, new BigDecimal("1.4"), true));
         given.put("duedate", LocalDate.of(2026, 12, 22));
@@ -45,7 +45,7 @@ class PipelineValuesTest {
     }
 
     @Test
-    void anObjectIsRefusedWithoutAskingItAnything() {
+    void arbitraryObjectIsRejectedWithoutCallingItsMethods() {
         assertThat(PipelineValues.of(new Leading()))
                 .isEqualTo(new Refused("is of " + Leading.class.getName()
                         + ": must be text, a number, true, false or null, or a list or map of these"));
@@ -53,7 +53,7 @@ class PipelineValuesTest {
     }
 
     @Test
-    void whatWouldFillTheMemoryIsRefused() {
+    void cyclicAndOversizedValuesAreRejected() {
         List<Object> itself = new ArrayList<>();
         itself.add(itself);
         assertThat(PipelineValues.of(itself)).asString().contains("at most 100 deep");
@@ -65,7 +65,7 @@ class PipelineValuesTest {
     }
 
     @Test
-    void everyStepRefusesThemByName() {
+    void everyParameterRejectsArbitraryObjects() {
         for (StepSpec step : StepCatalog.all()) {
             for (String name : step.names()) {
                 assertThat(StepArguments.problems(step, name, List.of(new Leading())))

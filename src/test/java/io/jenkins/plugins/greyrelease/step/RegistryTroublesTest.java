@@ -35,7 +35,7 @@ class RegistryTroublesTest {
     }
 
     @Test
-    void aRefusalIsToldWhenItComesAndOnceForEachTrouble() {
+    void failureIsLoggedImmediatelyAndOncePerOutage() {
         gd9.faults().refuse(3, 503, Optional.empty());
         var found = registry("gd9").resolve(REPO, "1.0");
         stage.time.runUntil(() -> !log.isEmpty(), Duration.ofMinutes(1));
@@ -54,7 +54,7 @@ class RegistryTroublesTest {
     }
 
     @Test
-    void eachRegistryHasItsOwnTroubles() {
+    void failuresAreTrackedPerRegistry() {
         gd9.faults().refuse(1, 429, Optional.of(Duration.ofSeconds(40)));
         stage.end(registry("gd9").mount("shop/other", Digest.of(image.digest()), REPO));
         bj1.faults().down(true);

@@ -13,7 +13,7 @@ public final class RunNotifiers {
     private RunNotifiers() {}
 
     /** Returns a notifier that sends nothing. */
-    public static RunNotifier nobody(Scheduler scheduler) {
+    public static RunNotifier none(Scheduler scheduler) {
         return new RunNotifier(
                 new NotificationSender(List::of, scheduler, line -> {}),
                 new Tickets(Optional::empty, scheduler, LinkStore.none(), (run, line) -> {}, run -> false),

@@ -44,29 +44,29 @@ class TagResolverTest {
         """;
 
     private final Rig rig = new Rig(63, "gd9-a", "gd9-b").app("cart", 2).settled();
-    private final SimulatedRegistries stand = new SimulatedRegistries(
+    private final SimulatedRegistries simulatedRegistries = new SimulatedRegistries(
             List.of(new RegistrySpec(
                     "test", "", "https://harbor.example", Optional.empty(), Optional.empty(), Optional.empty())),
             rig.time,
             rig.ids());
-    private ControllerProcess life = new ControllerProcess();
+    private ControllerProcess process = new ControllerProcess();
     private RigHost host = new RigHost();
 
     TagResolverTest() {
-        rig.registries = stand.registries();
-        tagMeans(MOVED);
-        tagMeans(TESTED);
+        rig.registries = simulatedRegistries.registries();
+        pointTagAt(MOVED);
+        pointTagAt(TESTED);
     }
 
-    private void tagMeans(SampleImage image) {
-        stand.named("test").put("shop/cart", "2", image);
+    private void pointTagAt(SampleImage image) {
+        simulatedRegistries.named("test").put("shop/cart", "2", image);
     }
 
     /** A host that releases to the rig's clusters and stops when its simulated process is killed. */
     private final class RigHost extends FakeHost {
         RigHost() {
-            super(rig.fleet(life), life.scheduler(rig.time));
-            registries = stand.registries();
+            super(rig.fleet(process), process.scheduler(rig.time));
+            registries = simulatedRegistries.registries();
             verdict = CompletableFuture.completedFuture(new Verdict.Passed());
         }
 
@@ -82,7 +82,7 @@ class TagResolverTest {
 
         @Override
         public Release release(ReleaseSpec spec, ReleaseHooks hooks, Releases.IfBusy ifBusy) {
-            return rig.rollouts(life).start(spec, hooks, IfBusy.REFUSE);
+            return rig.rollouts(process).start(spec, hooks, IfBusy.REFUSE);
         }
 
         @Override
@@ -95,27 +95,27 @@ class TagResolverTest {
         }
     }
 
-    private ReleaseSpec spec(String what, String image) {
+    private ReleaseSpec spec(String parameter, String image) {
         Map<String, Object> given =
-                Map.of("app", "cart", "namespace", Rig.NS, what, image, "batches", List.of(1, "rest"));
+                Map.of("app", "cart", "namespace", Rig.NS, parameter, image, "batches", List.of(1, "rest"));
         CompletableFuture<ReleaseSpec> spec =
                 ReleaseRequest.of(StepCatalog.CANARY_BATCH, given).spec(host);
         rig.until(spec::isDone);
         return spec.join();
     }
 
-    private CompletableFuture<StepOutcome> begin(String what, String image) {
-        rig.invariants.began("cart");
-        return new ReleaseRun(host, spec(what, image), true, Releases.IfBusy.REFUSE).start();
+    private CompletableFuture<StepOutcome> start(String parameter, String image) {
+        rig.invariants.releaseStarted("cart");
+        return new ReleaseRun(host, spec(parameter, image), true, Releases.IfBusy.REFUSE).start();
     }
 
-    private void diesAndRunsAgain() {
-        life.die();
-        life = new ControllerProcess();
+    private void restartProcess() {
+        process.die();
+        process = new ControllerProcess();
         host = new RigHost();
     }
 
-    private void releases(CompletableFuture<StepOutcome> outcome, String image) {
+    private void assertReleased(CompletableFuture<StepOutcome> outcome, String image) {
         rig.until(outcome::isDone);
         assertThat(outcome.join().status()).as(outcome.join().message()).isEqualTo(Status.SUCCESS);
         rig.assertClean("gd9-a", "cart", image, 2);
@@ -127,91 +127,91 @@ class TagResolverTest {
     void aTagThatIsMovedAfterApprovalChangesNothing() {
         CompletableFuture<Verdict> approval = new CompletableFuture<>();
         host.verdict = approval;
-        CompletableFuture<StepOutcome> outcome = begin("image", TAG);
+        CompletableFuture<StepOutcome> outcome = start("image", TAG);
         rig.until(() -> !host.blocks.isEmpty());
         assertThat(host.blocks.get(0)).contains("GREY_IMAGE=" + PINNED);
         approval.complete(new Verdict.Passed());
-        tagMeans(MOVED);
-        releases(outcome, PINNED);
+        pointTagAt(MOVED);
+        assertReleased(outcome, PINNED);
     }
 
     @Test
     @Scenario("the tag was moved after approval")
     void aRunThatGoesOnAfterTheTagWasMovedMeansTheDigestThatItBeganWith() {
         host.verdict = new CompletableFuture<>();
-        begin("image", TAG);
+        start("image", TAG);
         rig.until(() -> !host.blocks.isEmpty());
-        diesAndRunsAgain();
-        tagMeans(MOVED);
-        CompletableFuture<StepOutcome> again = begin("image", TAG);
+        restartProcess();
+        pointTagAt(MOVED);
+        CompletableFuture<StepOutcome> again = start("image", TAG);
         assertThat(host.log).containsExactly("goes on with " + PINNED + ", as it was when this release began");
-        releases(again, PINNED);
+        assertReleased(again, PINNED);
     }
 
     @Test
-    void soDoesOneThatIsFoundInItsLastClusterBeforeThatHasACanary() {
+    void digestIsKeptWhenResumedBeforeLastClusterHasCanary() {
         rig.breakImage("gd9-b", PINNED);
         host.verdict = CompletableFuture.completedFuture(new Verdict.Passed());
-        begin("image", TAG);
-        rig.untilSaid("CLUSTER_DONE gd9-a");
-        diesAndRunsAgain();
-        tagMeans(MOVED);
+        start("image", TAG);
+        rig.untilLogged("CLUSTER_DONE gd9-a");
+        restartProcess();
+        pointTagAt(MOVED);
         assertThat(spec("image", TAG).change().images()).containsExactly(PINNED);
     }
 
     @Test
-    void soDoesOneWhoseProcessDiedBeforeAnyClusterWasLocked() {
+    void digestIsKeptWhenProcessDiedBeforeAnyClusterWasLocked() {
         assertThat(spec("image", TAG).change().images()).containsExactly(PINNED);
         Map<String, String> kept = host.notes;
-        diesAndRunsAgain();
+        restartProcess();
         host.notes.putAll(kept);
-        tagMeans(MOVED);
-        CompletableFuture<StepOutcome> again = begin("image", TAG);
+        pointTagAt(MOVED);
+        CompletableFuture<StepOutcome> again = start("image", TAG);
         assertThat(host.log).containsExactly("goes on with " + PINNED + ", as it was when this release began");
-        releases(again, PINNED);
+        assertReleased(again, PINNED);
     }
 
     @Test
-    void whatItAttachedToIsWhatItMeansEvenAfterThatHasEnded() {
-        CompletableFuture<StepOutcome> other = begin("image", TAG);
+    void digestOfAttachedReleaseIsKeptAfterThatReleaseEnded() {
+        CompletableFuture<StepOutcome> other = start("image", TAG);
         rig.until(() -> !host.blocks.isEmpty());
         host.notes.clear();
-        tagMeans(MOVED);
+        pointTagAt(MOVED);
         assertThat(spec("image", TAG).change().images()).containsExactly(PINNED);
-        releases(other, PINNED);
+        assertReleased(other, PINNED);
         assertThat(spec("image", TAG).change().images()).containsExactly(PINNED);
     }
 
     @Test
-    void anotherReleaseThatIsUnderWayDoesNotDecideWhatATagMeans() {
+    void unrelatedReleaseInProgressDoesNotAffectTagResolution() {
         host.verdict = new CompletableFuture<>();
-        begin("image", "harbor.example/shop/cart:3@" + MOVED.digest());
+        start("image", "harbor.example/shop/cart:3@" + MOVED.digest());
         rig.until(() -> !host.blocks.isEmpty());
-        diesAndRunsAgain();
+        restartProcess();
         assertThat(spec("image", TAG).change().images()).containsExactly(PINNED);
     }
 
     @Test
-    void allImagesOfAManifestAreLookedUpAndThoseOfOtherRegistriesStayAsTheyAre() {
+    void manifestImagesArePinnedOnlyForConfiguredRegistries() {
         host.verdict = new CompletableFuture<>();
-        begin("manifest", "cart.yaml");
+        start("manifest", "cart.yaml");
         rig.until(() -> !host.blocks.isEmpty());
         assertThat(host.log)
                 .contains(
                         "busybox:1 is released as it is written: its registry is not configured, so nothing says which"
                                 + " digest the tag stands for")
                 .contains(TAG + " is " + TESTED.digest() + " now: that is what this release brings");
-        diesAndRunsAgain();
-        tagMeans(MOVED);
-        releases(begin("manifest", "cart.yaml"), PINNED);
+        restartProcess();
+        pointTagAt(MOVED);
+        assertReleased(start("manifest", "cart.yaml"), PINNED);
     }
 
     @Test
-    void aTagThatIsNotThereIsRefusedAndADigestIsNotLookedUp() {
+    void unresolvableTagIsRejectedAndDigestNeedsNoLookup() {
         assertThatThrownBy(() -> spec("image", "harbor.example/shop/cart:3"))
                 .hasRootCauseInstanceOf(RefusedException.class)
                 .hasMessageContaining("registry test has no image harbor.example/shop/cart:3; check its name and tag");
-        stand.named("test").faults().down(true);
+        simulatedRegistries.named("test").faults().down(true);
         assertThatThrownBy(() -> spec("image", TAG))
                 .hasRootCauseInstanceOf(RefusedException.class)
                 .hasMessageContaining("which digest " + TAG + " stands for could not be found out: registry test: ");

@@ -22,8 +22,8 @@ class TaskRunnerTest {
     private final CompletableFuture<List<FleetMember>> chosen = new CompletableFuture<>();
     private final CompletableFuture<StepOutcome> ended = new CompletableFuture<>();
     private String stopped = "";
-    private boolean begun;
-    private boolean onlyAsks;
+    private boolean started;
+    private boolean unrestricted;
     private List<String> pushes = List.of();
 
     private final StepTask task = new StepTask() {
@@ -33,8 +33,8 @@ class TaskRunnerTest {
         }
 
         @Override
-        public boolean onlyAsks() {
-            return onlyAsks;
+        public boolean isUnrestricted() {
+            return unrestricted;
         }
 
         @Override
@@ -58,7 +58,7 @@ class TaskRunnerTest {
         }
 
         @Override
-        public RunningTask run(StepEnvironment surroundings, List<FleetMember> members, TaskRunner.Rules rules) {
+        public RunningTask run(StepEnvironment environment, List<FleetMember> members, TaskRunner.Rules rules) {
             return new FakeRun();
         }
     };
@@ -66,7 +66,7 @@ class TaskRunnerTest {
     private final class FakeRun implements RunningTask {
         @Override
         public CompletableFuture<StepOutcome> start() {
-            begun = true;
+            started = true;
             return ended;
         }
 
@@ -81,7 +81,7 @@ class TaskRunnerTest {
         }
     }
 
-    private TaskRunner work(TaskRunner.Rules rules) {
+    private TaskRunner runner(TaskRunner.Rules rules) {
         return new TaskRunner(task, host, rules);
     }
 
@@ -90,39 +90,39 @@ class TaskRunnerTest {
     }
 
     @Test
-    void choosesTheClustersAndDoesIt() {
-        TaskRunner work = work(TaskRunner.Rules.NONE);
-        CompletableFuture<StepOutcome> outcome = work.start();
+    void selectsClustersAndRunsTask() {
+        TaskRunner runner = runner(TaskRunner.Rules.NONE);
+        CompletableFuture<StepOutcome> outcome = runner.start();
         run();
-        assertThat(work.status()).isEqualTo("chooses the clusters");
+        assertThat(runner.status()).isEqualTo("chooses the clusters");
 
         chosen.complete(List.of());
         run();
-        assertThat(work.status()).isEqualTo("counts beans");
+        assertThat(runner.status()).isEqualTo("counts beans");
 
         ended.complete(GOOD);
         assertThat(outcome).isCompletedWithValue(GOOD);
-        assertThat(work.status()).isEqualTo("ended");
+        assertThat(runner.status()).isEqualTo("ended");
     }
 
     @Test
-    void doesNothingWhereTheRunMayNot() {
+    void taskDoesNotStartIfRulesForbidIt() {
         chosen.complete(List.of());
-        CompletableFuture<StepOutcome> outcome = work((namespace, clusters, pushes) -> List.of("not in " + namespace))
+        CompletableFuture<StepOutcome> outcome = runner((namespace, clusters, pushes) -> List.of("not in " + namespace))
                 .start();
         run();
 
         assertThat(outcome.join().status()).isEqualTo(Status.REFUSED);
         assertThat(outcome.join().message()).isEqualTo("not in shop");
-        assertThat(begun).isFalse();
+        assertThat(started).isFalse();
     }
 
     @Test
-    void aRefusalAndADefectAreOutcomes() {
-        CompletableFuture<StepOutcome> refused = work(TaskRunner.Rules.NONE).start();
+    void rejectionsAndExceptionsBecomeOutcomes() {
+        CompletableFuture<StepOutcome> refused = runner(TaskRunner.Rules.NONE).start();
         chosen.completeExceptionally(new RefusedException("no cluster runs it"));
         run();
-        CompletableFuture<StepOutcome> broken = work((namespace, clusters, pushes) -> {
+        CompletableFuture<StepOutcome> broken = runner((namespace, clusters, pushes) -> {
                     throw new IllegalStateException("the folder is gone");
                 })
                 .start();
@@ -136,55 +136,55 @@ class TaskRunnerTest {
     }
 
     @Test
-    void stoppedBeforeItBeganItChangesNothing() {
-        TaskRunner work = work(TaskRunner.Rules.NONE);
-        CompletableFuture<StepOutcome> outcome = work.start();
-        work.stop("ada");
+    void taskStoppedBeforeStartNeverRuns() {
+        TaskRunner runner = runner(TaskRunner.Rules.NONE);
+        CompletableFuture<StepOutcome> outcome = runner.start();
+        runner.stop("ada");
         chosen.complete(List.of());
         run();
 
         assertThat(outcome.join().status()).isEqualTo(Status.ABORTED);
         assertThat(outcome.join().message()).isEqualTo("stopped by ada before anything was changed");
-        assertThat(begun).isFalse();
+        assertThat(started).isFalse();
     }
 
     @Test
-    void stoppedInTheMiddleItEndsWhenTheErrandDoes() {
+    void stopIsForwardedAndOutcomeWaitsForTask() {
         chosen.complete(List.of());
-        TaskRunner work = work(TaskRunner.Rules.NONE);
-        CompletableFuture<StepOutcome> outcome = work.start();
+        TaskRunner runner = runner(TaskRunner.Rules.NONE);
+        CompletableFuture<StepOutcome> outcome = runner.start();
         run();
-        work.stop("ada");
+        runner.stop("ada");
 
         assertThat(stopped).isEqualTo("ada");
         assertThat(outcome).isNotDone();
-        assertThat(work.status()).isEqualTo("counts beans, about to stop");
+        assertThat(runner.status()).isEqualTo("counts beans, about to stop");
     }
 
     @Test
-    void asksAboutTheRepositoriesThatAreWrittenBeforeAnythingIs() {
+    void pushTargetsAreCheckedBeforeTaskStarts() {
         chosen.complete(List.of());
         pushes = List.of("test/shop/cart");
-        CompletableFuture<StepOutcome> refused = work((namespace, clusters, repositories) ->
-                        List.of("the folder allows no push to " + repositories))
+        CompletableFuture<StepOutcome> refused = runner(
+                        (namespace, clusters, repositories) -> List.of("the folder allows no push to " + repositories))
                 .start();
         run();
 
         assertThat(refused.join().status()).isEqualTo(Status.REFUSED);
         assertThat(refused.join().message()).isEqualTo("the folder allows no push to [test/shop/cart]");
-        assertThat(begun).isFalse();
+        assertThat(started).isFalse();
     }
 
     @Test
-    void asksWhatTheRunMayDoEvenWhereNoClusterIsTouched() {
+    void rulesApplyWithoutClustersUnlessTaskIsUnrestricted() {
         chosen.complete(List.of());
         TaskRunner.Rules nothing =
                 (namespace, clusters, pushes) -> List.of("no folder says that it may change anything");
 
-        CompletableFuture<StepOutcome> refused = work(nothing).start();
+        CompletableFuture<StepOutcome> refused = runner(nothing).start();
         run();
-        onlyAsks = true;
-        CompletableFuture<StepOutcome> asking = work(nothing).start();
+        unrestricted = true;
+        CompletableFuture<StepOutcome> asking = runner(nothing).start();
         ended.complete(GOOD);
         run();
 

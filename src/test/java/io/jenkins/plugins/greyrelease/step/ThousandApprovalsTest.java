@@ -39,7 +39,7 @@ class ThousandApprovalsTest {
      * Runs in real time on the scheduler that Jenkins uses. Each approval has two timers, and some also poll a ticket.
      */
     @Test
-    void aThousandThatWaitAtOnceTakeNoThreadsBeyondThoseOfTheScheduler() {
+    void thousandWaitingApprovalsUseOnlySchedulerThreads() {
         OwnThreads.run("the process that waits", ThousandApprovalsTest::wait);
     }
 
@@ -48,9 +48,9 @@ class ThousandApprovalsTest {
         Queue<Throwable> errors = new ConcurrentLinkedQueue<>();
         LiveScheduler scheduler = new LiveScheduler(THREADS, errors::add);
         try {
-            StandInJira jira = new StandInJira(false, scheduler).obliging();
+            StandInJira jira = new StandInJira(false, scheduler).createOnDemand();
             List<CompletableFuture<Void>> shown = new ArrayList<>();
-            List<Desk> desks = new ArrayList<>();
+            List<Desk> hosts = new ArrayList<>();
             List<ApprovalRun> runs = new ArrayList<>();
             List<CompletableFuture<StepOutcome>> ends = new ArrayList<>();
             for (int i = 0; i < APPROVALS; i++) {
@@ -60,17 +60,17 @@ class ThousandApprovalsTest {
                     shown.add(shown(host));
                 }
                 ApprovalRun run = host.run(ticket ? given(i + 1) : GIVEN);
-                desks.add(host);
+                hosts.add(host);
                 runs.add(run);
                 ends.add(run.start());
-                run.vote(host.says("alice", true));
+                run.vote(host.voteBy("alice", true));
             }
             await(CompletableFuture.allOf(shown.toArray(CompletableFuture[]::new)));
             int waiting = process.activeCount();
             assertThat(ends).noneMatch(CompletableFuture::isDone);
             assertThat(waiting - before).isLessThanOrEqualTo(THREADS);
             for (int i = 0; i < APPROVALS; i++) {
-                runs.get(i).vote(desks.get(i).says("bob", true));
+                runs.get(i).vote(hosts.get(i).voteBy("bob", true));
             }
             assertThat(ends).allMatch(end -> end.join().status() == Status.SUCCESS);
             assertThat(errors).isEmpty();
@@ -83,7 +83,7 @@ class ThousandApprovalsTest {
 
     private static CompletableFuture<Void> shown(Desk host) {
         CompletableFuture<Void> seen = new CompletableFuture<>();
-        host.onKept = (record, news) -> {
+        host.onStored = (record, newNotes) -> {
             if (!record.shown().isEmpty()) {
                 seen.complete(null);
             }

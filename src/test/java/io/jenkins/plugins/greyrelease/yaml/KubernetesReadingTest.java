@@ -43,7 +43,7 @@ class KubernetesReadingTest {
             "list", Container.class);
 
     @Test
-    void readsWhatKubernetesReads() throws IOException {
+    void resultsMatchKubernetesParser() throws IOException {
         String table = System.getProperty("grey.scalars", "");
         assumeTrue(!table.isEmpty(), "needs a table: testbed/scalars/compare");
         Map<String, int[]> counts = new TreeMap<>();
@@ -60,10 +60,10 @@ class KubernetesReadingTest {
             boolean same = theirs.isPresent() == ours.isPresent()
                     && theirs.map(each -> same(type, each, ours.get())).orElse(true);
             // Accepting a document that Kubernetes rejects is harmless, because its fields are validated afterwards.
-            boolean generous = type.equals("document") && theirs.isEmpty();
+            boolean lenient = type.equals("document") && theirs.isEmpty();
             int[] count = counts.computeIfAbsent(type, each -> new int[3]);
-            count[same ? 0 : generous ? 1 : 2]++;
-            if (!same && !generous) {
+            count[same ? 0 : lenient ? 1 : 2]++;
+            if (!same && !lenient) {
                 different.add(type + " " + MAPPER.writeValueAsString(text) + ": Kubernetes "
                         + theirs.map(JsonNode::toString)
                                 .orElse(row.path("error").asText()) + ", here "
@@ -96,9 +96,9 @@ class KubernetesReadingTest {
         String[] parts = name.split("[/.]");
         String kind = parts[parts.length - 1];
         String group = parts[parts.length - 3];
-        for (String place : List.of(group + "." + parts[parts.length - 2] + ".", group + ".", "")) {
+        for (String subpackage : List.of(group + "." + parts[parts.length - 2] + ".", group + ".", "")) {
             try {
-                return Class.forName("io.fabric8.kubernetes.api.model." + place + kind);
+                return Class.forName("io.fabric8.kubernetes.api.model." + subpackage + kind);
             } catch (ClassNotFoundException e) {
                 // The model classes have no consistent package layout, so try the next candidate.
             }
@@ -121,7 +121,7 @@ class KubernetesReadingTest {
         while (ours.isObject() && ours.size() == 1) {
             ours = ours.elements().next();
         }
-        if (type.equals("quantity") && Quantities.isOne(ours.asText())) {
+        if (type.equals("quantity") && Quantities.isValid(ours.asText())) {
             return new BigDecimal(theirs.asText())
                             .compareTo(new Quantity(ours.asText().strip()).getNumericalAmount())
                     == 0;

@@ -40,8 +40,8 @@ class KubernetesValuesTest {
             ~,           null
             !!int '0400', 256
             """)
-    void wholeNumbers(String written, String read) {
-        assertThat(read("containerPort: " + written, ContainerPort.class)).isEqualTo(read);
+    void int32FieldsMatchKubernetes(String written, String expected) {
+        assertThat(read("containerPort: " + written, ContainerPort.class)).isEqualTo(expected);
     }
 
     @ParameterizedTest
@@ -56,8 +56,8 @@ class KubernetesValuesTest {
             0,      refused
             'true', refused
             """)
-    void booleans(String written, String read) {
-        assertThat(read("tty: " + written, Container.class)).isEqualTo(read);
+    void booleanFieldsMatchKubernetes(String written, String expected) {
+        assertThat(read("tty: " + written, Container.class)).isEqualTo(expected);
     }
 
     @ParameterizedTest
@@ -80,8 +80,8 @@ class KubernetesValuesTest {
             ~,            null
             !!str 8080,   8080
             """)
-    void texts(String written, String read) {
-        assertThat(read("value: " + written, EnvVar.class)).isEqualTo(read);
+    void stringFieldsMatchKubernetes(String written, String expected) {
+        assertThat(read("value: " + written, EnvVar.class)).isEqualTo(expected);
     }
 
     @ParameterizedTest
@@ -93,8 +93,8 @@ class KubernetesValuesTest {
             1.5,   refused
             on,    refused
             """)
-    void numbersOrTexts(String written, String read) {
-        assertThat(read("targetPort: " + written, ServicePort.class)).isEqualTo(read);
+    void intOrStringFieldsMatchKubernetes(String written, String expected) {
+        assertThat(read("targetPort: " + written, ServicePort.class)).isEqualTo(expected);
     }
 
     @ParameterizedTest
@@ -109,9 +109,9 @@ class KubernetesValuesTest {
             1gi,    refused
             true,   refused
             """)
-    void quantities(String written, String read) {
+    void quantityFieldsMatchKubernetes(String written, String expected) {
         assertThat(read("limits: {cpu: " + written + "}", ResourceRequirements.class))
-                .isEqualTo(read);
+                .isEqualTo(expected);
     }
 
     @ParameterizedTest
@@ -122,8 +122,8 @@ class KubernetesValuesTest {
             1234,   refused
             '1234', 1234
             """)
-    void bytes(String written, String read) {
-        assertThat(read("data: {a: " + written + "}", Secret.class)).isEqualTo(read);
+    void base64FieldsMatchKubernetes(String written, String expected) {
+        assertThat(read("data: {a: " + written + "}", Secret.class)).isEqualTo(expected);
     }
 
     @ParameterizedTest
@@ -133,9 +133,9 @@ class KubernetesValuesTest {
             yes: a,   true
             1e6: a,   1e+06
             """)
-    void keys(String written, String read) {
+    void mappingKeysMatchKubernetes(String written, String expected) {
         YamlNode.Mapping mapping = (YamlNode.Mapping) YamlReader.one(written).orElseThrow();
-        assertThat(KubernetesValues.key(mapping.entries().get(0).key())).isEqualTo(read);
+        assertThat(KubernetesValues.key(mapping.entries().get(0).key())).isEqualTo(expected);
     }
 
     @ParameterizedTest
@@ -143,8 +143,8 @@ class KubernetesValuesTest {
         "activeDeadlineSeconds: 9223372036854775807, 9223372036854775807",
         "activeDeadlineSeconds: 9223372036854775808, refused"
     })
-    void longNumbers(String written, String read) {
-        assertThat(read(written, PodSpec.class)).isEqualTo(read);
+    void int64FieldsMatchKubernetes(String written, String expected) {
+        assertThat(read(written, PodSpec.class)).isEqualTo(expected);
     }
 
     /** Returns the only scalar in a document. */

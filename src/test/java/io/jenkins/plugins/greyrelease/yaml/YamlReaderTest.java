@@ -17,7 +17,7 @@ class YamlReaderTest {
                 .toList();
     }
 
-    private static YamlException refused(String text) {
+    private static YamlException parseError(String text) {
         return catchThrowableOfType(YamlException.class, () -> YamlReader.documents(text));
     }
 
@@ -42,24 +42,24 @@ class YamlReaderTest {
     }
 
     @Test
-    void readsJsonObjectsInARowIndentedWithTabs() {
+    void readsConcatenatedJsonObjectsIndentedWithTabs() {
         assertThat(values("{\n\t\"a\": [1,\t2]\n}\n{\"b\": \"\\ud83d\\ude00\"}{}"))
                 .containsExactly(Map.of("a", List.of(1, 2)), Map.of("b", "😀"), Map.of());
         assertThat(values("{a: b,\n\tc: [d,\te] }")).containsExactly(Map.of("a", "b", "c", List.of("d", "e")));
     }
 
     @Test
-    void takesTabsBetweenKeysValuesAndRemarksOnly() {
+    void acceptsTabsBetweenTokensButNotAsIndentation() {
         assertThat(values("a:\tx\nb: 'y'\t# remark\nc:\n  -\tz\n".replace("-\t", "- ")))
                 .containsExactly(Map.of("a", "x", "b", "y", "c", List.of("z")));
         assertThat(values("a: |\n  x:\ty\n  \tz\nb: \"p\tq\"\nc: r\ts\n"))
                 .containsExactly(Map.of("a", "x:\ty\n\tz\n", "b", "p\tq", "c", "r\ts"));
-        assertThat(refused("a:\n\tb: 1\n")).hasMessageContaining("indented with spaces");
-        assertThat(refused("a:\n\tb: 1\n").line()).isEqualTo(2);
+        assertThat(parseError("a:\n\tb: 1\n")).hasMessageContaining("indented with spaces");
+        assertThat(parseError("a:\n\tb: 1\n").line()).isEqualTo(2);
     }
 
     @Test
-    void aBlockWithoutLinesIsAnEmptyTextWhateverFollows() {
+    void emptyBlockScalarIsEmptyStringWhateverFollows() {
         assertThat(values("a:\n  b: |-\n---\na:\n  - >\nb: 1\n--- |\n---\na:\n  b: |2 # c"))
                 .containsExactly(
                         Map.of("a", Map.of("b", "")),
@@ -70,11 +70,11 @@ class YamlReaderTest {
                 .containsExactly(Map.of("a", Map.of("b", "\n\n"), "c", 1));
         assertThat(values("a:\n  b: |\n    c: |-\n\n  d: 1\n"))
                 .containsExactly(Map.of("a", Map.of("b", "c: |-\n", "d", 1)));
-        assertThat(refused("a:\n  b: |-\n---\nc: [").line()).isEqualTo(4);
+        assertThat(parseError("a:\n  b: |-\n---\nc: [").line()).isEqualTo(4);
     }
 
     @Test
-    void textsInsideOfBracketsMayEndInAColonOrBeADash() {
+    void flowScalarsMayEndInColonOrBeADash() {
         assertThat(values("a: [10.0.0.1, fd00::, it's:, -]\nb: {c: d:}\ne: [f\n\tg:, h: 1]\n"))
                 .containsExactly(Map.of(
                         "a", List.of("10.0.0.1", "fd00::", "it's:", "-"),
@@ -83,18 +83,18 @@ class YamlReaderTest {
     }
 
     @Test
-    void anAliasIsWhatItStandsForAndMappingsAreMerged() {
+    void aliasesAreResolvedAndMappingsAreMerged() {
         assertThat(values("a: &x {p: 1, q: 2}\nb: *x\nc: {<<: *x, q: 3}\nd: {q: 3, <<: [{q: 4, r: 5}, *x]}"))
                 .containsExactly(Map.of(
                         "a", Map.of("p", 1, "q", 2),
                         "b", Map.of("p", 1, "q", 2),
                         "c", Map.of("p", 1, "q", 3),
                         "d", Map.of("p", 1, "q", 3, "r", 5)));
-        assertThat(refused("a: 1\nb: {<<: 1}")).hasMessageContaining("takes a mapping");
+        assertThat(parseError("a: 1\nb: {<<: 1}")).hasMessageContaining("takes a mapping");
     }
 
     @Test
-    void manyMayShareLabelsButNothingMayGrowWithoutEnd() {
+    void manyAliasesAreAllowedButExpansionAndDepthAreLimited() {
         StringBuilder fleet = new StringBuilder("labels: &l {a: 1, b: 2, c: 3}\nclusters:\n");
         fleet.append("- {labels: *l}\n".repeat(2_000));
         assertThat(values(fleet.toString())).hasSize(1);
@@ -103,22 +103,22 @@ class YamlReaderTest {
         for (int i = 1; i < 30; i++) {
             bomb.append("a%d: &a%d [*a%d, *a%d]\n".formatted(i, i, i - 1, i - 1));
         }
-        assertThat(refused(bomb.toString())).hasMessageContaining("more than 3000000 values");
-        assertThat(refused("a: &a [*a]")).hasMessageContaining("stands inside of what it stands for");
-        assertThat(refused("a: " + "[".repeat(200_000))).hasMessageContaining("more than 100 deep");
-        assertThat(refused("{\"a\":".repeat(200_000))).hasMessageContaining("more than 100 deep");
+        assertThat(parseError(bomb.toString())).hasMessageContaining("more than 3000000 values");
+        assertThat(parseError("a: &a [*a]")).hasMessageContaining("stands inside of what it stands for");
+        assertThat(parseError("a: " + "[".repeat(200_000))).hasMessageContaining("more than 100 deep");
+        assertThat(parseError("{\"a\":".repeat(200_000))).hasMessageContaining("more than 100 deep");
     }
 
     @Test
-    void saysWhatPeopleDidWrong() {
-        assertThat(refused("```yaml\na: 1\n```\n")).hasMessageContaining("delete the lines with ```");
-        assertThat(refused("a:\u00a0b\nc: d\n")).hasMessageContaining("a no-break space");
-        assertThat(refused("a: 1\nname：web\nc: d\n")).hasMessageContaining("a full-width colon");
-        assertThat(refused("a: @b\n")).hasMessageContaining("'@' that begins no value; put the value in quotes");
+    void commonTyposGetSpecificMessages() {
+        assertThat(parseError("```yaml\na: 1\n```\n")).hasMessageContaining("delete the lines with ```");
+        assertThat(parseError("a:\u00a0b\nc: d\n")).hasMessageContaining("a no-break space");
+        assertThat(parseError("a: 1\nname：web\nc: d\n")).hasMessageContaining("a full-width colon");
+        assertThat(parseError("a: @b\n")).hasMessageContaining("'@' that begins no value; put the value in quotes");
     }
 
     @Test
-    void everyNodeKnowsItsPlace() {
+    void nodesHaveLineAndColumn() {
         Document json = YamlReader.documents("{\n  \"a\": 1\n}").get(0);
         Document yaml = YamlReader.documents("# x\n\na: 1").get(0);
         for (Document each : List.of(json, yaml)) {
@@ -129,7 +129,7 @@ class YamlReaderTest {
     }
 
     @Test
-    void aFileOfOneDocumentHasNoSecondOne() {
+    void singleDocumentFileRejectsSecondDocument() {
         assertThat(YamlReader.one("---\n# nothing\n---\na: 1\n...\n")).isPresent();
         assertThatThrownBy(() -> YamlReader.one("a: 1\n---\nb: 1")).hasMessageContaining("a second document");
     }

@@ -96,7 +96,7 @@ public record ApiCallCount(List<Counted> calls, Duration waited) {
     private static final class Run implements ReleaseHooks {
         private final VirtualTime time;
         private final Duration check;
-        private final ControllerProcess life = new ControllerProcess();
+        private final ControllerProcess process = new ControllerProcess();
         private final Releases releases;
         private final List<Counted> counted = new ArrayList<>();
         private final Map<String, String> phases = new TreeMap<>();
@@ -106,7 +106,7 @@ public record ApiCallCount(List<Counted> calls, Duration waited) {
         Run(StandaloneClusters simulation, VirtualTime time, Duration check) {
             this.time = time;
             this.check = check;
-            Fleet reached = life.fleet(simulation.fleet().fleet());
+            Fleet reached = process.fleet(simulation.fleet().fleet());
             releases = new ReleaseEngine(() -> reached, time, new SeededIds(new SplittableRandom(1)), "grey-bench");
         }
 
@@ -126,7 +126,7 @@ public record ApiCallCount(List<Counted> calls, Duration waited) {
 
         /** Records the calls made since the previous invocation. */
         private void count() {
-            List<PortCall> all = life.calls();
+            List<PortCall> all = process.calls();
             for (PortCall call : all.subList(counted.size(), all.size())) {
                 counted.add(new Counted(call, phases.get(call.cluster()), waiting));
             }

@@ -39,7 +39,7 @@ final class BareBatches implements WatchListener<Deployment> {
     }
 
     /** Creates the second Deployment with the pods of the first batch. The caller deletes it. */
-    synchronized CompletableFuture<Deployment> begin(String image) {
+    synchronized CompletableFuture<Deployment> start(String image) {
         Deployment second = BenchApps.deployment(namespace, app, image, targets.element());
         second.getMetadata().setName(app + "-new");
         return cluster.create(Kind.DEPLOYMENT, second, WriteOptions.FOR_REAL);
@@ -57,16 +57,16 @@ final class BareBatches implements WatchListener<Deployment> {
     }
 
     @Override
-    public synchronized void event(Type type, Deployment seen) {
-        DeploymentStatus status = Objects.requireNonNullElseGet(seen.getStatus(), DeploymentStatus::new);
-        if (seen.getMetadata().getName().equals(app)) {
+    public synchronized void event(Type type, Deployment deployment) {
+        DeploymentStatus status = Objects.requireNonNullElseGet(deployment.getStatus(), DeploymentStatus::new);
+        if (deployment.getMetadata().getName().equals(app)) {
             if (targets.isEmpty() && Objects.requireNonNullElse(status.getReplicas(), 0) == 0) {
                 end.complete(null);
             }
         } else if (!targets.isEmpty() && targets.element().equals(status.getAvailableReplicas())) {
             int reached = targets.remove();
             if (!targets.isEmpty()) {
-                scale(seen.getMetadata().getName(), targets.element());
+                scale(deployment.getMetadata().getName(), targets.element());
             }
             scale(app, pods - reached);
         }

@@ -23,26 +23,26 @@ import java.util.stream.IntStream;
 final class BenchApps {
     static final String LABEL = "grey-bench";
     static final Duration MIN_READY = Duration.ofSeconds(2);
-    private static final Duration LOOK = Duration.ofMillis(50);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
-    private final BenchGround ground;
+    private final BenchGround context;
     private final String namespace;
     private final String image;
 
     /** @param image the initial image */
-    BenchApps(BenchGround ground, String namespace, String image) {
-        this.ground = ground;
+    BenchApps(BenchGround context, String namespace, String image) {
+        this.context = context;
         this.namespace = namespace;
         this.image = image;
     }
 
     /** Creates apps and waits until all their pods are available. */
     List<String> create(int count, int pods) {
-        String prefix = LABEL + "-" + ground.ids().next(5);
+        String prefix = LABEL + "-" + context.ids().next(5);
         List<String> names =
                 IntStream.range(0, count).mapToObj(i -> prefix + "-" + i).toList();
-        all(names.stream()
-                .map(name -> ground.cluster()
+        awaitAll(names.stream()
+                .map(name -> context.cluster()
                         .create(Kind.DEPLOYMENT, deployment(namespace, name, image, pods), WriteOptions.FOR_REAL)
                         .thenCompose(done -> settled(name)))
                 .toList());
@@ -53,19 +53,19 @@ final class BenchApps {
      * Updates the image of all apps at once, like {@code kubectl set image}, and waits for the rollouts to complete.
      */
     void roll(Cluster cluster, List<String> names, String newImage) {
-        all(names.stream().map(name -> rolled(cluster, name, newImage)).toList());
+        awaitAll(names.stream().map(name -> rolled(cluster, name, newImage)).toList());
     }
 
     void delete(List<String> names) {
-        all(names.stream()
-                .map(name -> ground.cluster().delete(Kind.DEPLOYMENT, namespace, name, DeleteOptions.BACKGROUND))
+        awaitAll(names.stream()
+                .map(name -> context.cluster().delete(Kind.DEPLOYMENT, namespace, name, DeleteOptions.BACKGROUND))
                 .toList());
     }
 
     private CompletableFuture<Void> rolled(Cluster cluster, String name, String newImage) {
         return cluster.get(Kind.DEPLOYMENT, namespace, name)
-                .thenCompose(seen -> {
-                    Deployment wanted = new DeploymentBuilder(seen)
+                .thenCompose(current -> {
+                    Deployment desired = new DeploymentBuilder(current)
                             .editSpec()
                             .editTemplate()
                             .editSpec()
@@ -76,7 +76,7 @@ final class BenchApps {
                             .endTemplate()
                             .endSpec()
                             .build();
-                    return cluster.update(Kind.DEPLOYMENT, seen, wanted, WriteOptions.FOR_REAL);
+                    return cluster.update(Kind.DEPLOYMENT, current, desired, WriteOptions.FOR_REAL);
                 })
                 .thenCompose(done -> settled(name));
     }
@@ -84,18 +84,18 @@ final class BenchApps {
     /** Completes when all pods have the newest template and are available, and no old pods remain. */
     private CompletableFuture<Void> settled(String name) {
         CompletableFuture<Void> end = new CompletableFuture<>();
-        look(name, end);
+        poll(name, end);
         return end;
     }
 
-    private void look(String name, CompletableFuture<Void> end) {
-        ground.cluster().get(Kind.DEPLOYMENT, namespace, name).whenComplete((deployment, failure) -> {
+    private void poll(String name, CompletableFuture<Void> end) {
+        context.cluster().get(Kind.DEPLOYMENT, namespace, name).whenComplete((deployment, failure) -> {
             if (failure instanceof KubeException problem && !problem.passing()) {
                 end.completeExceptionally(failure);
             } else if (failure == null && isSettled(deployment)) {
                 end.complete(null);
             } else {
-                ground.scheduler().after(LOOK, () -> look(name, end));
+                context.scheduler().after(POLL_INTERVAL, () -> poll(name, end));
             }
         });
     }
@@ -104,8 +104,8 @@ final class BenchApps {
         return deployment.getStatus() != null && DeploymentStatusWriter.isComplete(deployment, deployment.getStatus());
     }
 
-    private <T> void all(List<CompletableFuture<T>> calls) {
-        ground.await(Futures.all(calls));
+    private <T> void awaitAll(List<CompletableFuture<T>> calls) {
+        context.await(Futures.all(calls));
     }
 
     /** Builds the Deployment of a benchmark app. */

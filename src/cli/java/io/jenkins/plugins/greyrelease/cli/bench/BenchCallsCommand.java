@@ -83,8 +83,8 @@ final class BenchCallsCommand extends BaseCommand {
         return CanaryBatchArgs.from(given).spec(names, new ReleaseSpec.Change.Image(Optional.empty(), APP + ":2"));
     }
 
-    private static double perMinute(ApiCallCount use, Predicate<Counted> which) {
-        long made = use.calls().stream().filter(which).count();
+    private static double perMinute(ApiCallCount use, Predicate<Counted> filter) {
+        long made = use.calls().stream().filter(filter).count();
         return use.waited().isZero() ? 0 : made * 60.0 / use.waited().toSeconds();
     }
 
@@ -122,8 +122,8 @@ final class BenchCallsCommand extends BaseCommand {
                 count(own, each -> each.call().verb().equals("watch")));
     }
 
-    private static String count(List<Counted> calls, Predicate<Counted> which) {
-        return Long.toString(calls.stream().filter(which).count());
+    private static String count(List<Counted> calls, Predicate<Counted> filter) {
+        return Long.toString(calls.stream().filter(filter).count());
     }
 
     private static String kinds(ApiCallCount use) {

@@ -18,7 +18,7 @@ final class BenchCpuTime {
             ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
 
     /** The total for the process, in nanoseconds. */
-    private final long all;
+    private final long totalNanos;
 
     private final Map<Long, Used> threads;
 
@@ -41,14 +41,14 @@ final class BenchCpuTime {
         }
     }
 
-    private BenchCpuTime(long all, Map<Long, Used> threads) {
-        this.all = all;
+    private BenchCpuTime(long totalNanos, Map<Long, Used> threads) {
+        this.totalNanos = totalNanos;
         this.threads = threads;
     }
 
     /** Returns the CPU time used since the process started. */
     static BenchCpuTime now() {
-        long all = PROCESS.getProcessCpuTime();
+        long totalNanos = PROCESS.getProcessCpuTime();
         Map<Long, Used> threads = new HashMap<>();
         for (ThreadInfo thread : THREADS.getThreadInfo(THREADS.getAllThreadIds())) {
             if (thread != null) {
@@ -56,7 +56,7 @@ final class BenchCpuTime {
                 threads.put(thread.getThreadId(), new Used(Part.of(thread.getThreadName()), nanos));
             }
         }
-        return new BenchCpuTime(all, threads);
+        return new BenchCpuTime(totalNanos, threads);
     }
 
     /** Returns the CPU time used since an earlier measurement. */
@@ -64,12 +64,12 @@ final class BenchCpuTime {
         Map<Long, Used> more = new HashMap<>(threads);
         before.threads.forEach((thread, then) ->
                 more.computeIfPresent(thread, (id, used) -> new Used(used.part(), used.nanos() - then.nanos())));
-        return new BenchCpuTime(all - before.all, more);
+        return new BenchCpuTime(totalNanos - before.totalNanos, more);
     }
 
     Duration of(Part part) {
         if (part == Part.RUNTIME) {
-            return Duration.ofNanos(all).minus(of(Part.COPIER)).minus(of(Part.STAND_INS));
+            return Duration.ofNanos(totalNanos).minus(of(Part.COPIER)).minus(of(Part.STAND_INS));
         }
         return Duration.ofNanos(threads.values().stream()
                 .filter(each -> each.part() == part)

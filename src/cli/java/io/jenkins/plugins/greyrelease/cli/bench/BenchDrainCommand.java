@@ -73,10 +73,10 @@ final class BenchDrainCommand extends BaseCommand {
     }
 
     private void measure(LiveScheduler clock, long seed, int parallel) {
-        RoundTask task = new RandomRoundTask(nodes, racks, apps, percent, parallel).draw(seed);
-        Duration begun = clock.elapsed();
+        RoundTask task = new RandomRoundTask(nodes, racks, apps, percent, parallel).generate(seed);
+        Duration startTime = clock.elapsed();
         RoundPlan plan = RoundPlanner.plan(task);
-        long millis = clock.elapsed().minus(begun).toMillis();
+        long millis = clock.elapsed().minus(startTime).toMillis();
         out().printf(
                         Locale.ROOT,
                         "%4d  %12d  %5d  %6d  %5d  %5.2f  %5d%n",

@@ -36,7 +36,7 @@ import picocli.CommandLine.Option;
         })
 final class BenchFleetCommand extends BaseCommand {
     /** One in this many waiting releases is approved each hour. */
-    private static final int APPROVED = 25;
+    private static final int APPROVAL_DIVISOR = 25;
 
     private static final String NONE = "";
 
@@ -133,34 +133,36 @@ final class BenchFleetCommand extends BaseCommand {
     }
 
     private Duration inWaves(int count, List<Integer> sizes) {
-        String what = (count == 1 ? "one app" : count + " apps at once") + ", " + clusters + " clusters in waves";
-        progress(what);
+        String label = (count == 1 ? "one app" : count + " apps at once") + ", " + clusters + " clusters in waves";
+        progress(label);
         FleetBench bench = new FleetBench(new FleetBench.Size(clusters, count, pods));
         FleetWaves release = new FleetWaves(bench, sizes, batches);
         List<String> names =
                 IntStream.range(0, count).mapToObj(FleetBench::name).toList();
         Duration took = release.release(names);
-        Duration needed =
-                names.stream().map(release::podsOf).max(Duration::compareTo).orElseThrow();
-        row(what, seconds(took), ratio(took, needed), bench.calls(), bench);
+        Duration needed = names.stream()
+                .map(release::podStartupTime)
+                .max(Duration::compareTo)
+                .orElseThrow();
+        row(label, seconds(took), ratio(took, needed), bench.calls(), bench);
         return took;
     }
 
     private void restart() {
-        String what = restarted + " releases, process started again";
-        progress(what);
+        String label = restarted + " releases, process started again";
+        progress(label);
         FleetBench bench = new FleetBench(new FleetBench.Size(clusters, (restarted + clusters - 1) / clusters, pods));
         WaitingReleases releases = new WaitingReleases(bench);
         releases.begin(restarted);
         long before = bench.calls();
         Duration took = releases.restart();
-        row(what, seconds(took), NONE, bench.calls() - before, bench);
+        row(label, seconds(took), NONE, bench.calls() - before, bench);
     }
 
     private void waiting() {
         int inEach = (deployments + clusters - 1) / clusters;
-        String what = waiting + " of " + inEach * clusters + " Deployments in a release";
-        progress(what);
+        String label = waiting + " of " + inEach * clusters + " Deployments in a release";
+        progress(label);
         FleetBench bench = new FleetBench(new FleetBench.Size(clusters, inEach, pods));
         WaitingReleases releases = new WaitingReleases(bench);
         releases.begin(waiting);
@@ -172,27 +174,27 @@ final class BenchFleetCommand extends BaseCommand {
             releases.begin(approved());
             bench.time().advance(end.minus(bench.time().elapsed()));
             if (shown.contains(hour)) {
-                row(what + ", hour " + hour, "1 h", NONE, bench.calls() - before, bench);
+                row(label + ", hour " + hour, "1 h", NONE, bench.calls() - before, bench);
             }
         }
     }
 
     private int approved() {
-        return (waiting + APPROVED - 1) / APPROVED;
+        return (waiting + APPROVAL_DIVISOR - 1) / APPROVAL_DIVISOR;
     }
 
-    private void row(String what, String time, String ratio, long calls, FleetBench bench) {
+    private void row(String label, String time, String ratio, long calls, FleetBench bench) {
         rows.add(List.of(
-                what,
+                label,
                 time,
                 ratio,
                 String.format(Locale.ROOT, "%,d", calls),
-                Integer.toString(bench.mostWatches()),
+                Integer.toString(bench.peakWatches()),
                 bench.memory() + " MB"));
     }
 
-    private void progress(String what) {
-        err().println("measures " + what + " ...");
+    private void progress(String label) {
+        err().println("measures " + label + " ...");
     }
 
     private static String seconds(Duration time) {

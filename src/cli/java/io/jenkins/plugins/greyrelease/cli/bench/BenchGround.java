@@ -23,12 +23,12 @@ import java.util.concurrent.CompletableFuture;
  * @param waits advances time until a future completes
  */
 record BenchGround(Fleet fleet, Scheduler scheduler, Ids ids, Waits waits) {
-    private static final Duration LONGEST = Duration.ofDays(2);
+    private static final Duration TIMEOUT = Duration.ofDays(2);
 
     /** Advances real or virtual time until a future completes. */
     interface Waits {
         /** @throws IllegalStateException if the future does not complete in time */
-        void until(CompletableFuture<?> answer);
+        void until(CompletableFuture<?> future);
     }
 
     /** Creates empty simulated clusters in virtual time. */
@@ -36,16 +36,16 @@ record BenchGround(Fleet fleet, Scheduler scheduler, Ids ids, Waits waits) {
         VirtualTime time = new VirtualTime();
         StandaloneClusters clusters = new StandaloneClusters(
                 FleetSpec.simulated(names), new Manifests(List.of(), List.of(), List.of()), List.of(), time, 1);
-        return new BenchGround(clusters.fleet().fleet(), time, new SeededIds(new SplittableRandom(1)), answer -> {
-            if (!time.runUntil(answer::isDone, time.elapsed().plus(LONGEST))) {
-                throw new IllegalStateException("what was to be measured did not end in " + LONGEST);
+        return new BenchGround(clusters.fleet().fleet(), time, new SeededIds(new SplittableRandom(1)), future -> {
+            if (!time.runUntil(future::isDone, time.elapsed().plus(TIMEOUT))) {
+                throw new IllegalStateException("what was to be measured did not end in " + TIMEOUT);
             }
         });
     }
 
-    <T> T await(CompletableFuture<T> answer) {
-        waits.until(answer);
-        return answer.join();
+    <T> T await(CompletableFuture<T> future) {
+        waits.until(future);
+        return future.join();
     }
 
     /** Waits for all releases to end, and throws if any was unsuccessful, because its measurement would be invalid. */

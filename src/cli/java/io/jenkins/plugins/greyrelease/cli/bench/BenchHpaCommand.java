@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
             "Each pod is to use 60 millicores. Too few: the pods that serve have more than a tenth over that to do."
         })
 final class BenchHpaCommand extends BaseCommand {
-    private static final int LONGEST_HOURS = 48;
+    private static final int MAX_HOURS = 48;
 
     @Option(
             names = "--load",
@@ -94,8 +94,8 @@ final class BenchHpaCommand extends BaseCommand {
             throw usageError(load + ": has the load of " + apps.keySet() + "; one app is wanted here");
         }
         LoadTrace trace = apps.values().iterator().next();
-        if (trace.length().compareTo(Duration.ofHours(LONGEST_HOURS)) > 0) {
-            throw usageError(load + ": is longer than " + LONGEST_HOURS + " hours");
+        if (trace.length().compareTo(Duration.ofHours(MAX_HOURS)) > 0) {
+            throw usageError(load + ": is longer than " + MAX_HOURS + " hours");
         }
         return trace;
     }
@@ -119,20 +119,20 @@ final class BenchHpaCommand extends BaseCommand {
 
     private void print(PrintWriter out, List<Result> results) {
         out.println("time    load m  needed  stock HPA  hpaPolicy  grey autoscale");
-        List<Look> looks = results.get(0).looks();
-        for (int i = 0; i < looks.size(); i++) {
-            Look look = looks.get(i);
-            if (look.at().toSeconds() % (60L * every) == 0) {
+        List<Look> samples = results.get(0).samples();
+        for (int i = 0; i < samples.size(); i++) {
+            Look sample = samples.get(i);
+            if (sample.at().toSeconds() % (60L * every) == 0) {
                 out.printf(
                         Locale.ROOT,
                         "%02d:%02d  %8.0f  %6d  %9d  %9d  %14d%n",
-                        look.at().toHours(),
-                        look.at().toMinutesPart(),
-                        look.load(),
-                        look.needed(),
-                        results.get(0).looks().get(i).replicas(),
-                        results.get(1).looks().get(i).replicas(),
-                        results.get(2).looks().get(i).replicas());
+                        sample.at().toHours(),
+                        sample.at().toMinutesPart(),
+                        sample.load(),
+                        sample.needed(),
+                        results.get(0).samples().get(i).replicas(),
+                        results.get(1).samples().get(i).replicas(),
+                        results.get(2).samples().get(i).replicas());
             }
         }
         out.println();

@@ -71,13 +71,13 @@ final class BenchImagesCommand extends BaseCommand {
             out().print(table(first, second, bench.blobs()));
             out().println();
             speed(out(), bench, first, second);
-            boolean good = first.links().stream().allMatch(link -> link.once() == bench.blobs())
+            boolean ok = first.links().stream().allMatch(link -> link.once() == bench.blobs())
                     && second.links().stream().allMatch(link -> link.bytes() == 0);
             out().println(
-                            good
+                            ok
                                     ? "Every blob went once over each link; the second run cost no bytes of blobs."
                                     : "NOT every blob went once over each link, or the second run cost bytes of blobs.");
-            return good ? ExitCodes.OK : ExitCodes.FAILED;
+            return ok ? ExitCodes.OK : ExitCodes.FAILED;
         }
     }
 
@@ -100,34 +100,40 @@ final class BenchImagesCommand extends BaseCommand {
     }
 
     private static void speed(PrintWriter out, CopyBench bench, Round first, Round second) throws IOException {
-        long all = first.bytes();
-        Spent raw = bench.raw(all);
-        Spent hash = bench.hash(all);
+        long totalBytes = first.bytes();
+        Spent raw = bench.raw(totalBytes);
+        Spent hash = bench.hash(totalBytes);
         out.printf(
                 Locale.ROOT,
                 "All links: %s MB in %s s, %s MB/s; the second run took %s s.%n",
-                mega(all),
+                mega(totalBytes),
                 seconds(first.took()),
-                rate(all, first.took()),
+                rate(totalBytes, first.took()),
                 seconds(second.took()));
         out.printf(
                 Locale.ROOT,
                 "Loopback itself, one connection, nothing hashed or kept: %s MB/s. Copying reads and writes each byte,"
                         + " so that it moved %.0f %% of what one connection can, with the registries on the same"
                         + " cores.%n%n",
-                rate(all, raw.took()),
+                rate(totalBytes, raw.took()),
                 200.0 * raw.took().toNanos() / Math.max(1, first.took().toNanos()));
         out.print(TextTables.aligned(List.of(
                 List.of("CPU seconds for each GB", "", ""),
-                List.of("copying, with Java's HTTP client", perGiga(first.cpu().of(Part.COPIER), all), "both ends"),
-                List.of("  of that, hashing each byte once", perGiga(hash.cpu(), all), ""),
-                List.of("stand-in registries", perGiga(first.cpu().of(Part.STAND_INS), all), "both ends, hashed there"),
-                List.of("Java's collector and compiler", perGiga(first.cpu().of(Part.RUNTIME), all), ""),
-                List.of("the plain connection", perGiga(raw.cpu(), all), "both ends"))));
+                List.of(
+                        "copying, with Java's HTTP client",
+                        perGiga(first.cpu().of(Part.COPIER), totalBytes),
+                        "both ends"),
+                List.of("  of that, hashing each byte once", perGiga(hash.cpu(), totalBytes), ""),
+                List.of(
+                        "stand-in registries",
+                        perGiga(first.cpu().of(Part.STAND_INS), totalBytes),
+                        "both ends, hashed there"),
+                List.of("Java's collector and compiler", perGiga(first.cpu().of(Part.RUNTIME), totalBytes), ""),
+                List.of("the plain connection", perGiga(raw.cpu(), totalBytes), "both ends"))));
         out.printf(
                 Locale.ROOT,
                 "%nWith registries on other machines, one core copies %s MB/s.%n",
-                rate(all, first.cpu().of(Part.COPIER)));
+                rate(totalBytes, first.cpu().of(Part.COPIER)));
     }
 
     private static String perGiga(Duration cpu, long bytes) {

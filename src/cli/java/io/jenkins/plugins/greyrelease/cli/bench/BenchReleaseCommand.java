@@ -75,11 +75,11 @@ final class BenchReleaseCommand extends BaseCommand {
         if (images.size() != 2 || images.get(0).equals(images.get(1)) || pods < 1 || times < 1 || apps < 0) {
             throw usageError("--image: give two different images; --pods and --times: at least 1; --apps: at least 0");
         }
-        engine(SIMULATED, BenchGround.simulated(List.of(SIMULATED)));
+        measureEngine(SIMULATED, BenchGround.simulated(List.of(SIMULATED)));
         if (clusters.named()) {
-            real();
+            measureOnRealCluster();
         } else {
-            served();
+            measureOnLoopback();
         }
         out().print(TextTables.aligned(figures.table()));
         out().flush();
@@ -87,34 +87,34 @@ final class BenchReleaseCommand extends BaseCommand {
     }
 
     /** The CLI benchmarks need a cluster that is served over HTTP and runs in real time. */
-    private void served() throws IOException {
+    private void measureOnLoopback() throws IOException {
         try (LoopbackClusters loopback =
                 new LoopbackClusters(List.of(SIMULATED), List.of(), 1, failure -> err().println(
                                 "grey: a mistake in the simulation: " + failure))) {
-            List<String> where = List.of(
+            List<String> clusterOptions = List.of(
                     "--context",
                     SIMULATED,
                     "--kubeconfig",
                     loopback.kubeconfig().toString());
-            Where options = CommandLine.populateCommand(new Where(), where.toArray(String[]::new));
+            Where options = CommandLine.populateCommand(new Where(), clusterOptions.toArray(String[]::new));
             try (LiveSession session = LiveSession.open(options.clusters, err())) {
-                commands(SIMULATED, live(session), where);
+                measureCommands(SIMULATED, live(session), clusterOptions);
             }
         }
     }
 
-    private void real() throws IOException {
+    private void measureOnRealCluster() throws IOException {
         try (LiveSession session = LiveSession.open(clusters, err())) {
-            BenchGround ground = live(session);
-            String name = ground.cluster().name();
+            BenchGround context = live(session);
+            String name = context.cluster().name();
             // An unmeasured warm-up for the JIT compiler, which a long-running Jenkins would not need.
-            ReleaseBench warming = new ReleaseBench(ground, setting());
+            ReleaseBench warming = new ReleaseBench(context, setting());
             warming.releases(Math.min(Math.max(apps, 1), 10), 4);
             warming.release(pods);
-            engine(name, ground);
-            List<String> where = new ArrayList<>(clusters.words());
-            where.addAll(List.of("--clusters", name));
-            commands(name, ground, where);
+            measureEngine(name, context);
+            List<String> clusterOptions = new ArrayList<>(clusters.toArguments());
+            clusterOptions.addAll(List.of("--clusters", name));
+            measureCommands(name, context, clusterOptions);
         }
     }
 
@@ -135,15 +135,15 @@ final class BenchReleaseCommand extends BaseCommand {
         });
     }
 
-    private void engine(String cluster, BenchGround ground) {
-        ReleaseBench bench = new ReleaseBench(ground, setting());
+    private void measureEngine(String cluster, BenchGround context) {
+        ReleaseBench bench = new ReleaseBench(context, setting());
         BenchFigures.Column released = figures.column(cluster, RELEASE);
         BenchFigures.Column bare = figures.column(cluster, BARE);
         BenchFigures.Column rolled = figures.column(cluster, ROLLING_UPDATE);
         for (int turn = 0; turn < times; turn++) {
-            note(released, bench.release(pods));
-            note(bare, bench.bareWrites(pods));
-            note(rolled, bench.rollingUpdate(pods));
+            addMeasurements(released, bench.release(pods));
+            addMeasurements(bare, bench.bareWrites(pods));
+            addMeasurements(rolled, bench.rollingUpdate(pods));
         }
         if (apps > 0) {
             String many = apps + " apps of 4 pods at once";
@@ -152,25 +152,25 @@ final class BenchReleaseCommand extends BaseCommand {
         }
     }
 
-    private static void note(BenchFigures.Column column, ReleaseBench.Times one) {
-        column.ratio("whole ÷ what its pods need", one.whole(), one.pods());
-        column.ratio("the same from the first new pod", one.whole().minus(one.first()), one.pods());
+    private static void addMeasurements(BenchFigures.Column column, ReleaseBench.Times one) {
+        column.ratio("whole ÷ what its pods need", one.total(), one.pods());
+        column.ratio("the same from the first new pod", one.total().minus(one.first()), one.pods());
         column.ratio("the same until only new pods run", one.moved(), one.pods());
         column.time("order → first new pod", one.first());
         one.gaps().forEach(gap -> column.time("pods available → next ones", gap));
         column.count("own writes", one.writes());
     }
 
-    private void commands(String cluster, BenchGround ground, List<String> where) {
+    private void measureCommands(String cluster, BenchGround context, List<String> clusterOptions) {
         CommandBench bench = new CommandBench(
-                ground, setting(), spec.root().userObject().getClass().getName(), where);
+                context, setting(), spec.root().userObject().getClass().getName(), clusterOptions);
         BenchFigures.Column released = figures.column(cluster, RELEASE);
         for (int turn = 0; turn < times; turn++) {
             CommandBench.Cost cost = bench.release(pods);
             released.time("grey run → first new pod", cost.first());
             released.time("its processor time until then", cost.firstCpu());
             released.time("its processor time in all", cost.cpu());
-            released.time("processor time of grey status", bench.reading());
+            released.time("processor time of grey status", bench.statusCpuTime());
             released.time("killed, run again → next pod", bench.afterCrash(pods));
         }
     }

@@ -19,13 +19,13 @@ final class CommandBench {
     /** In POSIX, the second line printed by {@code times} is the CPU time of the shell's children. */
     private static final String TIMED = "\"$@\"; code=$?; times; exit $code";
 
-    private static final Pattern USED = Pattern.compile("(\\d+)m([\\d.]+)s");
+    private static final Pattern CPU_TIME = Pattern.compile("(\\d+)m([\\d.]+)s");
 
-    private final BenchGround ground;
+    private final BenchGround context;
     private final ReleaseBench.Setting setting;
     private final BenchApps apps;
     private final String main;
-    private final List<String> where;
+    private final List<String> clusterOptions;
 
     /**
      * The cost of one command.
@@ -40,25 +40,25 @@ final class CommandBench {
      * Creates a benchmark for one cluster.
      *
      * @param main the main class
-     * @param where the options that select the cluster
+     * @param clusterOptions the options that select the cluster
      */
-    CommandBench(BenchGround ground, ReleaseBench.Setting setting, String main, List<String> where) {
-        this.ground = ground;
+    CommandBench(BenchGround context, ReleaseBench.Setting setting, String main, List<String> clusterOptions) {
+        this.context = context;
         this.setting = setting;
-        this.apps = new BenchApps(ground, setting.namespace(), setting.oldImage());
+        this.apps = new BenchApps(context, setting.namespace(), setting.oldImage());
         this.main = main;
-        this.where = where;
+        this.clusterOptions = clusterOptions;
     }
 
     /** Measures one release. */
     Cost release(int pods) {
         List<String> names = apps.create(1, pods);
         try (PodStarts starts = watch(names.get(0))) {
-            Duration from = ground.scheduler().elapsed();
+            Duration from = context.scheduler().elapsed();
             Process process = start(run(names.get(0), "true"));
-            CompletableFuture<Duration> firstCpu = starts.first().thenApply(at -> used(process));
-            String said = said(process);
-            return new Cost(ground.await(starts.first()).minus(from), ground.await(firstCpu), used(said));
+            CompletableFuture<Duration> firstCpu = starts.first().thenApply(at -> cpuTime(process));
+            String output = awaitOutput(process);
+            return new Cost(context.await(starts.first()).minus(from), context.await(firstCpu), cpuTime(output));
         } finally {
             apps.delete(names);
         }
@@ -67,10 +67,10 @@ final class CommandBench {
     /**
      * Returns the CPU time of a command that only reads one app, which is the startup cost of the JVM and the client.
      */
-    Duration reading() {
+    Duration statusCpuTime() {
         List<String> names = apps.create(1, 1);
         try {
-            return used(said(start(List.of("status", "--app", setting.namespace() + "/" + names.get(0)))));
+            return cpuTime(awaitOutput(start(List.of("status", "--app", setting.namespace() + "/" + names.get(0)))));
         } finally {
             apps.delete(names);
         }
@@ -82,9 +82,9 @@ final class CommandBench {
         try {
             crash(names.get(0));
             try (PodStarts starts = watch(names.get(0))) {
-                Duration from = ground.scheduler().elapsed();
-                said(start(run(names.get(0), "true")));
-                return ground.await(starts.first()).minus(from);
+                Duration from = context.scheduler().elapsed();
+                awaitOutput(start(run(names.get(0), "true")));
+                return context.await(starts.first()).minus(from);
             }
         } finally {
             apps.delete(names);
@@ -94,10 +94,10 @@ final class CommandBench {
     private void crash(String app) {
         try (PodStarts starts = watch(app)) {
             Process process = start(run(app, "echo checking; sleep 600"));
-            try (var said = process.inputReader(StandardCharsets.UTF_8)) {
-                String line = said.readLine();
+            try (var output = process.inputReader(StandardCharsets.UTF_8)) {
+                String line = output.readLine();
                 while (line != null && !line.endsWith("checking")) {
-                    line = said.readLine();
+                    line = output.readLine();
                 }
             } catch (IOException e) {
                 throw new UncheckedIOException("read what the command says", e);
@@ -105,23 +105,25 @@ final class CommandBench {
                 List<ProcessHandle> all = Stream.concat(process.descendants(), Stream.of(process.toHandle()))
                         .toList();
                 all.forEach(ProcessHandle::destroyForcibly);
-                ground.await(Futures.all(all.stream().map(ProcessHandle::onExit).toList()));
+                context.await(
+                        Futures.all(all.stream().map(ProcessHandle::onExit).toList()));
             }
-            ground.await(starts.first());
+            context.await(starts.first());
         }
     }
 
     private PodStarts watch(String app) {
-        return ground.await(PodStarts.of(ground.cluster(), setting.namespace(), app, ground.scheduler()));
+        return context.await(PodStarts.of(context.cluster(), setting.namespace(), app, context.scheduler()));
     }
 
     private List<String> run(String app, String check) {
-        List<String> words = new ArrayList<>(List.of("run", "--app", setting.namespace() + "/" + app));
-        words.addAll(List.of("--image", setting.newImage(), "--batches", setting.batches(), "--check", check, "--yes"));
-        return words;
+        List<String> arguments = new ArrayList<>(List.of("run", "--app", setting.namespace() + "/" + app));
+        arguments.addAll(
+                List.of("--image", setting.newImage(), "--batches", setting.batches(), "--check", check, "--yes"));
+        return arguments;
     }
 
-    private Process start(List<String> words) {
+    private Process start(List<String> arguments) {
         List<String> command = new ArrayList<>(List.of("sh", "-c", TIMED, "sh"));
         command.add(ProcessHandle.current().info().command().orElse("java"));
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
@@ -130,8 +132,8 @@ final class CommandBench {
         // The same JVM options that the grey script uses for a release.
         command.addAll(List.of("-XX:TieredStopAtLevel=1", "-Dsun.reflect.inflationThreshold=2147483647"));
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), main));
-        command.addAll(words);
-        command.addAll(where);
+        command.addAll(arguments);
+        command.addAll(clusterOptions);
         try {
             return new ProcessBuilder(command).redirectErrorStream(true).start();
         } catch (IOException e) {
@@ -139,28 +141,28 @@ final class CommandBench {
         }
     }
 
-    private String said(Process process) {
+    private String awaitOutput(Process process) {
         try {
-            String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            int code = ground.await(process.onExit()).exitValue();
+            String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            int code = context.await(process.onExit()).exitValue();
             if (code != ExitCodes.OK) {
-                throw new IllegalStateException("grey ended with exit code " + code + ":\n" + said);
+                throw new IllegalStateException("grey ended with exit code " + code + ":\n" + output);
             }
-            return said;
+            return output;
         } catch (IOException e) {
             throw new UncheckedIOException("read what the command says", e);
         }
     }
 
     /** Returns the CPU time used so far by the shell's descendants. */
-    private static Duration used(Process shell) {
+    private static Duration cpuTime(Process shell) {
         return shell.descendants()
                 .flatMap(each -> each.info().totalCpuDuration().stream())
                 .reduce(Duration.ZERO, Duration::plus);
     }
 
-    private static Duration used(String said) {
-        List<MatchResult> all = USED.matcher(said).results().toList();
+    private static Duration cpuTime(String output) {
+        List<MatchResult> all = CPU_TIME.matcher(output).results().toList();
         return all.subList(all.size() - 2, all.size()).stream()
                 .map(each -> Duration.ofMinutes(Long.parseLong(each.group(1)))
                         .plusMillis(Math.round(Double.parseDouble(each.group(2)) * 1000)))

@@ -49,7 +49,7 @@ final class CopyBench implements AutoCloseable {
             Map.of("prod", "test", "gd9", "test", "bj1", "prod", "sh2", "prod", "hk1", "gd9");
     private static final String REPOSITORY = "shop/cart";
     private static final String WARM_REPOSITORY = "shop/warm";
-    private static final int WARM = 12_000_000;
+    private static final int WARM_UP_BYTES = 12_000_000;
     private static final int BUFFER = 1 << 16;
     private static final int CHUNK = 8 << 20;
     private static final int BLOBS_AT_ONCE = 2;
@@ -89,7 +89,7 @@ final class CopyBench implements AutoCloseable {
         // The size is split over two platforms.
         Arrays.fill(sizes, megabytes * 500_000 / layers);
         image = SampleImage.index("bench", List.of("amd64", "arm64"), sizes);
-        int part = Math.min(WARM, megabytes * 250_000);
+        int part = Math.min(WARM_UP_BYTES, megabytes * 250_000);
         warm = SampleImage.of("warm", part, part);
         StandInRegistry source = served.add("test").open();
         source.put(REPOSITORY, "1.0", image);
@@ -124,19 +124,19 @@ final class CopyBench implements AutoCloseable {
     private Round copy(int parallel, CopyTask task) {
         net.traffic().reset();
         BenchCpuTime before = BenchCpuTime.now();
-        Duration begun = scheduler.elapsed();
+        Duration startTime = scheduler.elapsed();
         CopyPlan plan = CopyPlan.of("test", DESTINATIONS, UPSTREAMS);
         List<CopyOutcome<CopyResult>> outcomes = new CopyPlanRunner<>(plan, parallel, link -> copy(link, task))
                 .run()
                 .join();
-        Duration took = scheduler.elapsed().minus(begun);
+        Duration took = scheduler.elapsed().minus(startTime);
         BenchCpuTime cpu = BenchCpuTime.now().since(before);
         List<LinkCount> counts = new ArrayList<>();
         for (CopyOutcome<CopyResult> outcome : outcomes) {
             if (outcome instanceof CopyOutcome.Done<CopyResult> done) {
                 counts.add(count(done.link(), done.result().took()));
             } else if (outcome instanceof CopyOutcome.Failed<CopyResult> failed) {
-                throw new IllegalStateException(failed.link() + ": " + failed.why(), failed.failure());
+                throw new IllegalStateException(failed.link() + ": " + failed.reason(), failed.failure());
             }
         }
         return new Round(counts, took, cpu);
@@ -177,7 +177,7 @@ final class CopyBench implements AutoCloseable {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 Socket sender = new Socket(server.getInetAddress(), server.getLocalPort());
                 Socket receiver = server.accept()) {
-            Duration begun = scheduler.elapsed();
+            Duration startTime = scheduler.elapsed();
             Duration used = BenchCpuTime.ofThisThread();
             CompletableFuture<Duration> sent = CompletableFuture.supplyAsync(() -> send(sender, bytes));
             InputStream in = receiver.getInputStream();
@@ -192,21 +192,22 @@ final class CopyBench implements AutoCloseable {
             }
             Duration sending = sent.join();
             return new Spent(
-                    scheduler.elapsed().minus(begun),
+                    scheduler.elapsed().minus(startTime),
                     BenchCpuTime.ofThisThread().minus(used).plus(sending));
         }
     }
 
     /** Measures hashing the same number of bytes, which a copy does once. */
     Spent hash(long bytes) {
-        Duration begun = scheduler.elapsed();
+        Duration startTime = scheduler.elapsed();
         Duration used = BenchCpuTime.ofThisThread();
         byte[] chunk = new byte[CHUNK];
         for (long left = bytes; left > 0; left -= CHUNK) {
             Digest.sha256(chunk);
         }
         return new Spent(
-                scheduler.elapsed().minus(begun), BenchCpuTime.ofThisThread().minus(used));
+                scheduler.elapsed().minus(startTime),
+                BenchCpuTime.ofThisThread().minus(used));
     }
 
     private static Duration send(Socket sender, long bytes) {
@@ -240,10 +241,10 @@ final class CopyBench implements AutoCloseable {
 
         @Override
         public <T> CompletableFuture<HttpResponse<T>> sendAsync(HttpRequest request, BodyHandler<T> handler) {
-            HttpRequest mine = HttpRequest.newBuilder(request, (header, value) -> true)
+            HttpRequest namedRequest = HttpRequest.newBuilder(request, (header, value) -> true)
                     .header("User-Agent", name)
                     .build();
-            return client.sendAsync(mine, handler);
+            return client.sendAsync(namedRequest, handler);
         }
     }
 }

@@ -39,8 +39,8 @@ final class FleetBench {
     static final String NAMESPACE = "default";
     private static final String OLD = "pause:1";
     private static final String NEW = "pause:2";
-    private static final Duration LONGEST = Duration.ofDays(2);
-    private static final int PODS_OF_NODE = 100;
+    private static final Duration TIMEOUT = Duration.ofDays(2);
+    private static final int PODS_PER_NODE = 100;
 
     private final VirtualTime time = new VirtualTime();
     private final Ids ids = new SeededIds(new SplittableRandom(1));
@@ -50,14 +50,14 @@ final class FleetBench {
     private ReleaseEngine engine;
     private int started;
     private long calls;
-    private int mostWatches;
+    private int peakWatches;
 
     /** The number of clusters, apps per cluster and pods per app. */
     record Size(int clusters, int appsInEach, int pods) {
 
         /** Provides capacity for twice the pods, because a release may double them. */
         private List<ClusterSpec> specs() {
-            int nodes = 1 + 2 * appsInEach * pods / PODS_OF_NODE;
+            int nodes = 1 + 2 * appsInEach * pods / PODS_PER_NODE;
             ClusterSpec.Simulate machines = new ClusterSpec.Simulate(nodes, 1, "64", "256Gi");
             return IntStream.range(0, clusters)
                     .mapToObj(i -> ClusterSpec.simulated("cluster-" + i))
@@ -79,7 +79,7 @@ final class FleetBench {
                                 BenchApps.deployment(NAMESPACE, name(i), OLD, size.pods()));
             }
         }
-        if (!fleet.settle(time, LONGEST)) {
+        if (!fleet.settle(time, TIMEOUT)) {
             throw new IllegalStateException("the pods of the apps do not start");
         }
         fleet.clusters().forEach(cluster -> cluster.server().observe(change -> stored(cluster.name(), change)));
@@ -104,8 +104,8 @@ final class FleetBench {
     }
 
     /** Returns the peak number of open watches. With real clusters, each watch holds a thread. */
-    int mostWatches() {
-        return mostWatches;
+    int peakWatches() {
+        return peakWatches;
     }
 
     /**
@@ -125,13 +125,13 @@ final class FleetBench {
     }
 
     private void startProcess() {
-        ControllerProcess mine = new ControllerProcess(call -> {
+        ControllerProcess newProcess = new ControllerProcess(call -> {
             calls++;
-            mostWatches = Math.max(mostWatches, process.watches());
+            peakWatches = Math.max(peakWatches, process.watches());
         });
-        process = mine;
-        Fleet reached = mine.fleet(fleet.fleet());
-        engine = new ReleaseEngine(() -> reached, mine.scheduler(time), ids, "grey-bench")
+        process = newProcess;
+        Fleet reached = newProcess.fleet(fleet.fleet());
+        engine = new ReleaseEngine(() -> reached, newProcess.scheduler(time), ids, "grey-bench")
                 .provenBy(new Proof("process-" + ++started));
     }
 
@@ -147,11 +147,21 @@ final class FleetBench {
      * Starts a release.
      *
      * @param batches the batch sizes in each cluster, such as {@code 1,rest}
-     * @param atOnce the number of clusters to release in parallel
+     * @param maxParallel the number of clusters to release in parallel
      */
-    CompletableFuture<Void> release(String app, List<String> clusters, String batches, int atOnce, ReleaseHooks hooks) {
+    CompletableFuture<Void> release(
+            String app, List<String> clusters, String batches, int maxParallel, ReleaseHooks hooks) {
         ReleaseSpec spec = CanaryBatchArgs.from(Map.of(
-                        "app", app, "namespace", NAMESPACE, "image", NEW, "batches", batches, "maxParallel", atOnce))
+                        "app",
+                        app,
+                        "namespace",
+                        NAMESPACE,
+                        "image",
+                        NEW,
+                        "batches",
+                        batches,
+                        "maxParallel",
+                        maxParallel))
                 .spec(clusters, new ReleaseSpec.Change.Image(Optional.empty(), NEW));
         return engine.start(spec, hooks, Releases.IfBusy.REFUSE).result().thenAccept(result -> {
             if (result.outcome() != ReleaseResult.Outcome.RELEASED) {
@@ -163,8 +173,8 @@ final class FleetBench {
 
     /** Advances time until the condition holds. */
     void until(BooleanSupplier done) {
-        if (!time.runUntil(done, time.elapsed().plus(LONGEST))) {
-            throw new IllegalStateException("what was to be measured did not end in " + LONGEST);
+        if (!time.runUntil(done, time.elapsed().plus(TIMEOUT))) {
+            throw new IllegalStateException("what was to be measured did not end in " + TIMEOUT);
         }
     }
 
@@ -175,7 +185,7 @@ final class FleetBench {
     }
 
     /** Returns the total time that an app's new pods spent starting in a cluster. */
-    Duration podsOf(String cluster, String app) {
+    Duration podStartupTime(String cluster, String app) {
         return starts.get(cluster + "/" + app).spans().stream()
                 .map(PodStarts.Span::length)
                 .reduce(Duration.ZERO, Duration::plus);

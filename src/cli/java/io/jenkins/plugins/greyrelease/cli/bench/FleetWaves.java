@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
  */
 final class FleetWaves {
     /** The upper limit of {@code maxParallel}. */
-    private static final int MOST_AT_ONCE = 100;
+    private static final int MAX_PARALLEL = 100;
 
     private final FleetBench bench;
     private final List<List<String>> waves = new ArrayList<>();
@@ -44,22 +44,25 @@ final class FleetWaves {
     private CompletableFuture<Void> release(String app) {
         CompletableFuture<Void> before = CompletableFuture.completedFuture(null);
         for (List<String> wave : waves) {
-            before =
-                    before.thenCompose(done -> bench.release(app, wave, batches, atOnce(wave), new UncheckedBatches()));
+            before = before.thenCompose(
+                    done -> bench.release(app, wave, batches, parallelism(wave), new UncheckedBatches()));
         }
         return before;
     }
 
     /** Returns the time that the app's release would have taken if only pod startup counted. */
-    Duration podsOf(String app) {
+    Duration podStartupTime(String app) {
         return waves.stream()
-                .map(wave -> inTurns(
-                        wave.stream().map(cluster -> bench.podsOf(cluster, app)).toList(), atOnce(wave)))
+                .map(wave -> totalDuration(
+                        wave.stream()
+                                .map(cluster -> bench.podStartupTime(cluster, app))
+                                .toList(),
+                        parallelism(wave)))
                 .reduce(Duration.ZERO, Duration::plus);
     }
 
-    private static int atOnce(List<String> wave) {
-        return Math.min(MOST_AT_ONCE, (wave.size() + 1) / 2);
+    private static int parallelism(List<String> wave) {
+        return Math.min(MAX_PARALLEL, (wave.size() + 1) / 2);
     }
 
     /**
@@ -68,8 +71,8 @@ final class FleetWaves {
      * <p>Example: tasks of 3, 1, 1 and 2 s, two at a time. The second and third run alongside the first, and the fourth
      * starts after 2 s, so the total is 4 s.
      */
-    static Duration inTurns(List<Duration> tasks, int atOnce) {
-        PriorityQueue<Duration> ends = new PriorityQueue<>(Collections.nCopies(atOnce, Duration.ZERO));
+    static Duration totalDuration(List<Duration> tasks, int parallelism) {
+        PriorityQueue<Duration> ends = new PriorityQueue<>(Collections.nCopies(parallelism, Duration.ZERO));
         Duration last = Duration.ZERO;
         for (Duration task : tasks) {
             Duration end = ends.remove().plus(task);

@@ -40,10 +40,10 @@ public final class LoadTrial {
     /** The per-pod target, in millicores. */
     public static final double TARGET = 60;
     /** The sampling interval. */
-    public static final Duration EVERY = Duration.ofSeconds(15);
+    public static final Duration SAMPLE_INTERVAL = Duration.ofSeconds(15);
 
     /** A pod is overloaded above this multiple of its target. The tolerances of both autoscalers lie within it. */
-    private static final double TOO_MUCH = 1.1;
+    private static final double OVERLOAD_FACTOR = 1.1;
 
     private static final String NAMESPACE = "shop";
     private static final String APP = "cart";
@@ -76,37 +76,37 @@ public final class LoadTrial {
 
         /** Whether the pods are more than 10 % above their target. */
         public boolean tooFew() {
-            return load > TOO_MUCH * TARGET * serving;
+            return load > OVERLOAD_FACTOR * TARGET * serving;
         }
     }
 
     /** The samples of a trial, in order. */
-    public record Result(Scaler scaler, List<Look> looks) {
+    public record Result(Scaler scaler, List<Look> samples) {
         public Result {
-            looks = List.copyOf(looks);
+            samples = List.copyOf(samples);
         }
 
         /** Minutes with too few pods. */
         public double minutesTooFew() {
-            return minutes(looks.stream().filter(Look::tooFew).count());
+            return minutes(samples.stream().filter(Look::tooFew).count());
         }
 
         /** Returns the desired pods integrated over time, as a measure of cost. */
         public double podMinutes() {
-            return minutes(looks.stream().mapToLong(Look::replicas).sum());
+            return minutes(samples.stream().mapToLong(Look::replicas).sum());
         }
 
         /** Returns how often the desired replicas changed between samples. */
         public int changes() {
             int changes = 0;
-            for (int i = 1; i < looks.size(); i++) {
-                changes += looks.get(i).replicas() == looks.get(i - 1).replicas() ? 0 : 1;
+            for (int i = 1; i < samples.size(); i++) {
+                changes += samples.get(i).replicas() == samples.get(i - 1).replicas() ? 0 : 1;
             }
             return changes;
         }
 
-        private static double minutes(long looks) {
-            return looks * EVERY.toSeconds() / 60.0;
+        private static double minutes(long samples) {
+            return samples * SAMPLE_INTERVAL.toSeconds() / 60.0;
         }
     }
 
@@ -126,22 +126,22 @@ public final class LoadTrial {
 
     private Result run(Scaler scaler, LoadTrace load, long seed) {
         SimulatedCluster cluster = fleet.clusters().get(0);
-        int begin = rules.clamp((int) Math.ceil(load.at(Duration.ZERO) / TARGET));
-        cluster.server().create(SimulatedCluster.OWNER, Kind.DEPLOYMENT, deployment(begin));
+        int initialReplicas = rules.clamp((int) Math.ceil(load.at(Duration.ZERO) / TARGET));
+        cluster.server().create(SimulatedCluster.OWNER, Kind.DEPLOYMENT, deployment(initialReplicas));
         LoadTrace moved = load.after(WARM_UP);
         cluster.controllers().load().put(NAMESPACE, APP, LoadModel.Load.cpu(moved));
-        Optional<AutoscaleService> service = begin(scaler, cluster, seed);
+        Optional<AutoscaleService> service = startScaler(scaler, cluster, seed);
         time.advance(WARM_UP.minus(time.elapsed()));
-        List<Look> looks = new ArrayList<>();
-        for (Duration at = Duration.ZERO; at.compareTo(load.length()) <= 0; at = at.plus(EVERY)) {
-            looks.add(look(cluster, at, load.at(at)));
-            time.advance(EVERY);
+        List<Look> samples = new ArrayList<>();
+        for (Duration at = Duration.ZERO; at.compareTo(load.length()) <= 0; at = at.plus(SAMPLE_INTERVAL)) {
+            samples.add(sample(cluster, at, load.at(at)));
+            time.advance(SAMPLE_INTERVAL);
         }
         service.ifPresent(AutoscaleService::stop);
-        return new Result(scaler, looks);
+        return new Result(scaler, samples);
     }
 
-    private static Look look(SimulatedCluster cluster, Duration at, double load) {
+    private static Look sample(SimulatedCluster cluster, Duration at, double load) {
         Deployment app = cluster.server().get(Kind.DEPLOYMENT, NAMESPACE, APP);
         int serving = app.getStatus() == null
                 ? 0
@@ -149,16 +149,16 @@ public final class LoadTrial {
         return new Look(at, load, app.getSpec().getReplicas(), serving);
     }
 
-    private Optional<AutoscaleService> begin(Scaler scaler, SimulatedCluster cluster, long seed) {
+    private Optional<AutoscaleService> startScaler(Scaler scaler, SimulatedCluster cluster, long seed) {
         if (scaler == Scaler.GREY) {
             ScalingTarget cpu = new ScalingTarget.Resource("cpu", new BigDecimal("0.6"), true);
             AutoscaledApp app = new AutoscaledApp(NAMESPACE, APP, List.of(), rules, List.of(cpu));
             AutoscaleService service = new AutoscaleService(
-                    new AutoscaleConfig(EVERY, List.of(app)),
+                    new AutoscaleConfig(SAMPLE_INTERVAL, List.of(app)),
                     fleet.fleet(),
                     time,
                     new SeededIds(new SplittableRandom(seed)),
-                    MetricQueries.unanswered("a trial asks no Prometheus"),
+                    MetricQueries.unavailable("a trial asks no Prometheus"),
                     line -> {});
             service.start();
             return Optional.of(service);

@@ -30,14 +30,14 @@ final class PodStarts implements WatchListener<Pod>, AutoCloseable {
 
     private final Scheduler scheduler;
     private final Duration minReady;
-    private final Set<String> before = new HashSet<>();
-    private final Set<String> ending = new HashSet<>();
+    private final Set<String> oldPods = new HashSet<>();
+    private final Set<String> terminating = new HashSet<>();
     private final Map<String, Duration> created = new LinkedHashMap<>();
     private final Map<String, Duration> ready = new LinkedHashMap<>();
     private final CompletableFuture<Duration> first = new CompletableFuture<>();
     private final CompletableFuture<Duration> noOld = new CompletableFuture<>();
     private Watch watch = () -> {};
-    private KubeException broken;
+    private KubeException watchFailure;
 
     /** An interval during which at least one pod was starting. */
     record Span(Duration from, Duration to) {
@@ -56,7 +56,7 @@ final class PodStarts implements WatchListener<Pod>, AutoCloseable {
         PodStarts starts = new PodStarts(scheduler, BenchApps.MIN_READY);
         var selector = Selector.of(Map.of(BenchApps.LABEL, app));
         return cluster.list(Kind.POD, namespace, selector).thenApply(listing -> {
-            listing.items().forEach(pod -> starts.before.add(pod.getMetadata().getName()));
+            listing.items().forEach(pod -> starts.oldPods.add(pod.getMetadata().getName()));
             starts.watch = cluster.watch(Kind.POD, namespace, selector, listing.resourceVersion(), starts);
             return starts;
         });
@@ -68,13 +68,13 @@ final class PodStarts implements WatchListener<Pod>, AutoCloseable {
     @Override
     public synchronized void event(Type type, Pod pod) {
         String name = pod.getMetadata().getName();
-        if (before.contains(name) && (type == Type.DELETED || pod.getMetadata().getDeletionTimestamp() != null)) {
-            ending.add(name);
-            if (ending.size() == before.size()) {
+        if (oldPods.contains(name) && (type == Type.DELETED || pod.getMetadata().getDeletionTimestamp() != null)) {
+            terminating.add(name);
+            if (terminating.size() == oldPods.size()) {
                 noOld.complete(scheduler.elapsed());
             }
         }
-        if (type == Type.DELETED || before.contains(name)) {
+        if (type == Type.DELETED || oldPods.contains(name)) {
             return;
         }
         if (created.putIfAbsent(name, scheduler.elapsed()) == null) {
@@ -89,8 +89,8 @@ final class PodStarts implements WatchListener<Pod>, AutoCloseable {
      * Kubernetes records whole seconds, so a pod that became ready at 10.9 s and must be ready for 2 s is available at
      * 12 s. Clock skew against the cluster causes an error of at most one second.
      */
-    private Duration available(Instant noted) {
-        Duration late = Duration.between(noted, scheduler.now());
+    private Duration available(Instant readySince) {
+        Duration late = Duration.between(readySince, scheduler.now());
         Duration counted = late.isNegative() || late.compareTo(SECOND) > 0 ? Duration.ZERO : late;
         return scheduler.elapsed().plus(minReady).minus(counted);
     }
@@ -100,7 +100,7 @@ final class PodStarts implements WatchListener<Pod>, AutoCloseable {
 
     @Override
     public synchronized void closed(KubeException cause) {
-        broken = cause;
+        watchFailure = cause;
         first.completeExceptionally(cause);
         noOld.completeExceptionally(cause);
     }
@@ -121,8 +121,8 @@ final class PodStarts implements WatchListener<Pod>, AutoCloseable {
      * @throws IllegalStateException if the watch failed, because events may be missing
      */
     synchronized List<Span> spans() {
-        if (broken != null) {
-            throw new IllegalStateException("the watch of the pods broke off; measure again", broken);
+        if (watchFailure != null) {
+            throw new IllegalStateException("the watch of the pods broke off; measure again", watchFailure);
         }
         List<Span> spans = new ArrayList<>();
         created.entrySet().stream()

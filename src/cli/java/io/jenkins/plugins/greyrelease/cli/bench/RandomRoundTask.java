@@ -21,32 +21,33 @@ import java.util.SplittableRandom;
 public record RandomRoundTask(int nodes, int racks, int apps, int percent, int maxParallel) {
     private static final long GIB = 1L << 30;
     private static final ResourceAmount NODE = new ResourceAmount(16_000, 64 * GIB, 110);
-    private static final int FEWEST = 2;
-    private static final int MOST = 40;
+    private static final int MIN_REPLICAS = 2;
+    private static final int MAX_REPLICAS = 40;
 
-    public RoundTask draw(long seed) {
+    public RoundTask generate(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
-        List<RoundTask.Node> places = new ArrayList<>();
+        List<RoundTask.Node> taskNodes = new ArrayList<>();
         ResourceAmount[] free = new ResourceAmount[nodes];
         for (int node = 0; node < nodes; node++) {
-            places.add(new RoundTask.Node("n" + node, "rack-" + node % racks, NODE, true, true));
+            taskNodes.add(new RoundTask.Node("n" + node, "rack-" + node % racks, NODE, true, true));
             free[node] = NODE;
         }
         List<RoundTask.Tenant> tenants = new ArrayList<>();
         List<RoundTask.Allowance> allowances = new ArrayList<>();
         for (int app = 0; app < apps; app++) {
-            int replicas = FEWEST + random.nextInt(MOST - FEWEST + 1);
-            ResourceAmount wants = new ResourceAmount(250L * (1 + random.nextInt(6)), GIB * (1 + random.nextInt(6)), 1);
+            int replicas = MIN_REPLICAS + random.nextInt(MAX_REPLICAS - MIN_REPLICAS + 1);
+            ResourceAmount request =
+                    new ResourceAmount(250L * (1 + random.nextInt(6)), GIB * (1 + random.nextInt(6)), 1);
             Set<Integer> taken = new LinkedHashSet<>();
             for (int pod = 0; pod < replicas; pod++) {
-                int node = seat(random, free, taken, wants);
+                int node = pickNode(random, free, taken, request);
                 if (node >= 0) {
                     taken.add(node);
-                    free[node] = free[node].minus(wants);
+                    free[node] = free[node].minus(request);
                     tenants.add(new RoundTask.Tenant(
                             "app-" + app + "-" + pod,
                             "n" + node,
-                            wants,
+                            request,
                             List.of("app-" + app),
                             Optional.empty(),
                             false,
@@ -55,18 +56,18 @@ public record RandomRoundTask(int nodes, int racks, int apps, int percent, int m
             }
             allowances.add(new RoundTask.Allowance("app-" + app, (replicas * percent + 99) / 100));
         }
-        return new RoundTask(places, tenants, allowances, maxParallel);
+        return new RoundTask(taskNodes, tenants, allowances, maxParallel);
     }
 
     /**
      * Returns the emptier of two random nodes, preferring nodes without a pod of the app, or -1 if no node with room is
      * found.
      */
-    private int seat(SplittableRandom random, ResourceAmount[] free, Set<Integer> taken, ResourceAmount wants) {
+    private int pickNode(SplittableRandom random, ResourceAmount[] free, Set<Integer> taken, ResourceAmount request) {
         int best = -1;
         for (int tries = 0; tries < 20 && (tries < 2 || best < 0); tries++) {
             int node = random.nextInt(nodes);
-            boolean fits = free[node].holds(wants) && (!taken.contains(node) || tries > 10);
+            boolean fits = free[node].holds(request) && (!taken.contains(node) || tries > 10);
             if (fits && (best < 0 || free[node].milliCpu() > free[best].milliCpu())) {
                 best = node;
             }

@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 
 /** Compares releases by an in-process engine with plain rolling updates of identical apps. */
 final class ReleaseBench {
-    private final BenchGround ground;
+    private final BenchGround context;
     private final Setting setting;
     private final BenchApps apps;
 
@@ -39,12 +39,12 @@ final class ReleaseBench {
      * @param gaps the delays between pods becoming available and the next pods being created
      * @param writes the number of writes made by the process itself
      */
-    record Times(Duration whole, Duration first, Duration moved, Duration pods, List<Duration> gaps, long writes) {}
+    record Times(Duration total, Duration first, Duration moved, Duration pods, List<Duration> gaps, long writes) {}
 
-    ReleaseBench(BenchGround ground, Setting setting) {
-        this.ground = ground;
+    ReleaseBench(BenchGround context, Setting setting) {
+        this.context = context;
         this.setting = setting;
-        this.apps = new BenchApps(ground, setting.namespace(), setting.oldImage());
+        this.apps = new BenchApps(context, setting.namespace(), setting.oldImage());
     }
 
     /** Measures one release. */
@@ -57,33 +57,33 @@ final class ReleaseBench {
     Times rollingUpdate(int pods) {
         ControllerProcess process = new ControllerProcess();
         return measured(
-                pods, app -> apps.roll(process.cluster(ground.cluster()), List.of(app), setting.newImage()), process);
+                pods, app -> apps.roll(process.cluster(context.cluster()), List.of(app), setting.newImage()), process);
     }
 
     /** Measures the same batches with {@link BareBatches}. */
     Times bareWrites(int pods) {
         ControllerProcess process = new ControllerProcess();
-        Cluster counted = process.cluster(ground.cluster());
-        List<String> seconds = new ArrayList<>();
+        Cluster counted = process.cluster(context.cluster());
+        List<String> canaryNames = new ArrayList<>();
         List<Integer> targets = targets(pods);
         try {
             return measured(
                     pods,
                     app -> {
                         BareBatches batches = new BareBatches(counted, setting.namespace(), app, targets);
-                        Deployment second = ground.await(batches.begin(setting.newImage()));
-                        seconds.add(second.getMetadata().getName());
-                        ground.await(batches.follow(second));
+                        Deployment second = context.await(batches.start(setting.newImage()));
+                        canaryNames.add(second.getMetadata().getName());
+                        context.await(batches.follow(second));
                     },
                     process);
         } finally {
-            apps.delete(seconds);
+            apps.delete(canaryNames);
         }
     }
 
     private List<Integer> targets(int pods) {
         PlanRequest request = PlanBinding.of(spec(BenchApps.LABEL, setting.batches()));
-        return Plan.of(request, Map.of(ground.cluster().name(), pods)).waves().stream()
+        return Plan.of(request, Map.of(context.cluster().name(), pods)).waves().stream()
                 .map(wave -> wave.targets().get(0).to())
                 .distinct()
                 .toList();
@@ -96,25 +96,25 @@ final class ReleaseBench {
 
     /** Returns the time until many concurrent rolling updates have finished. */
     Duration rollingUpdates(int count, int pods) {
-        return many(count, pods, names -> apps.roll(ground.cluster(), names, setting.newImage()));
+        return many(count, pods, names -> apps.roll(context.cluster(), names, setting.newImage()));
     }
 
     private Times measured(int pods, Consumer<String> change, ControllerProcess process) {
         List<String> names = apps.create(1, pods);
-        try (PodStarts starts =
-                ground.await(PodStarts.of(ground.cluster(), setting.namespace(), names.get(0), ground.scheduler()))) {
-            Duration from = ground.scheduler().elapsed();
+        try (PodStarts starts = context.await(
+                PodStarts.of(context.cluster(), setting.namespace(), names.get(0), context.scheduler()))) {
+            Duration from = context.scheduler().elapsed();
             change.accept(names.get(0));
-            Duration whole = ground.scheduler().elapsed().minus(from);
-            Duration first = ground.await(starts.first());
-            Duration noOld = ground.await(starts.noOld());
+            Duration total = context.scheduler().elapsed().minus(from);
+            Duration first = context.await(starts.first());
+            Duration noOld = context.await(starts.noOld());
             List<PodStarts.Span> spans = starts.spans();
             List<Duration> gaps = new ArrayList<>();
             for (int i = 1; i < spans.size(); i++) {
                 gaps.add(spans.get(i).from().minus(spans.get(i - 1).to()));
             }
             return new Times(
-                    whole,
+                    total,
                     first.minus(from),
                     noOld.minus(first),
                     spans.stream().map(PodStarts.Span::length).reduce(Duration.ZERO, Duration::plus),
@@ -128,28 +128,28 @@ final class ReleaseBench {
     private Duration many(int count, int pods, Consumer<List<String>> change) {
         List<String> names = apps.create(count, pods);
         try {
-            Duration from = ground.scheduler().elapsed();
+            Duration from = context.scheduler().elapsed();
             change.accept(names);
-            return ground.scheduler().elapsed().minus(from);
+            return context.scheduler().elapsed().minus(from);
         } finally {
             apps.delete(names);
         }
     }
 
     private void released(ControllerProcess process, List<String> names, String batches) {
-        Fleet counted = process.fleet(new Fleet(List.of(ground.first())));
-        ReleaseEngine engine = new ReleaseEngine(() -> counted, ground.scheduler(), ground.ids(), "grey-bench");
+        Fleet counted = process.fleet(new Fleet(List.of(context.first())));
+        ReleaseEngine engine = new ReleaseEngine(() -> counted, context.scheduler(), context.ids(), "grey-bench");
         List<Release> all = names.stream()
                 .map(name -> engine.start(spec(name, batches), new UncheckedBatches(), Releases.IfBusy.REFUSE))
                 .toList();
-        ground.awaitReleased(all);
+        context.awaitReleased(all);
     }
 
     private ReleaseSpec spec(String app, String batches) {
         return CanaryBatchArgs.from(Map.of(
                         "app", app, "namespace", setting.namespace(), "image", setting.newImage(), "batches", batches))
                 .spec(
-                        List.of(ground.cluster().name()),
+                        List.of(context.cluster().name()),
                         new ReleaseSpec.Change.Image(Optional.empty(), setting.newImage()));
     }
 }

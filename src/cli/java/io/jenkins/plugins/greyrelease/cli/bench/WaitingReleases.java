@@ -18,7 +18,7 @@ final class WaitingReleases {
     private final FleetBench bench;
     private final List<String> clusters;
     private final Deque<Waiting> all = new ArrayDeque<>();
-    private int begun;
+    private int startedCount;
 
     WaitingReleases(FleetBench bench) {
         this.bench = bench;
@@ -27,13 +27,14 @@ final class WaitingReleases {
 
     /** Starts releases of apps that have not been released yet, and returns when all are waiting for approval. */
     void begin(int count) {
-        List<Waiting> fresh = new ArrayList<>();
+        List<Waiting> newReleases = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            fresh.add(new Waiting(clusters.get(begun % clusters.size()), FleetBench.name(begun / clusters.size())));
-            begun++;
+            newReleases.add(new Waiting(
+                    clusters.get(startedCount % clusters.size()), FleetBench.name(startedCount / clusters.size())));
+            startedCount++;
         }
-        all.addAll(fresh);
-        untilAsked(fresh);
+        all.addAll(newReleases);
+        startAndAwaitApprovalRequests(newReleases);
     }
 
     /** Approves the longest-waiting releases, and returns when they have ended. */
@@ -42,7 +43,7 @@ final class WaitingReleases {
         for (int i = 0; i < count; i++) {
             Waiting next = all.remove();
             ends.add(next.end);
-            next.answer.complete(new ReleaseHooks.Verdict.Passed());
+            next.verdict.complete(new ReleaseHooks.Verdict.Passed());
         }
         bench.until(Futures.all(ends));
     }
@@ -51,20 +52,21 @@ final class WaitingReleases {
     Duration restart() {
         bench.restartProcess();
         Duration from = bench.time().elapsed();
-        untilAsked(List.copyOf(all));
+        startAndAwaitApprovalRequests(List.copyOf(all));
         return bench.time().elapsed().minus(from);
     }
 
-    private void untilAsked(List<Waiting> some) {
+    private void startAndAwaitApprovalRequests(List<Waiting> some) {
         some.forEach(Waiting::start);
-        bench.until(Futures.all(some.stream().map(each -> each.asks).toList()));
+        bench.until(
+                Futures.all(some.stream().map(each -> each.approvalRequested).toList()));
     }
 
     private final class Waiting implements ReleaseHooks {
         private final String cluster;
         private final String app;
-        private CompletableFuture<Void> asks;
-        private CompletableFuture<Verdict> answer;
+        private CompletableFuture<Void> approvalRequested;
+        private CompletableFuture<Verdict> verdict;
         private CompletableFuture<Void> end;
 
         Waiting(String cluster, String app) {
@@ -73,11 +75,11 @@ final class WaitingReleases {
         }
 
         void start() {
-            CompletableFuture<Void> mine = new CompletableFuture<>();
-            asks = mine;
+            CompletableFuture<Void> requested = new CompletableFuture<>();
+            approvalRequested = requested;
             end = bench.release(app, List.of(cluster), BATCHES, 1, this);
             end.exceptionally(failure -> {
-                mine.completeExceptionally(failure);
+                requested.completeExceptionally(failure);
                 return null;
             });
         }
@@ -87,9 +89,9 @@ final class WaitingReleases {
             if (batch.batch() > 1) {
                 return CompletableFuture.completedFuture(new Verdict.Passed());
             }
-            answer = new CompletableFuture<>();
-            asks.complete(null);
-            return answer;
+            verdict = new CompletableFuture<>();
+            approvalRequested.complete(null);
+            return verdict;
         }
 
         @Override

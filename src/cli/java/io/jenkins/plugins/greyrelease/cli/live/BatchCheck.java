@@ -27,11 +27,11 @@ import java.util.function.Supplier;
  */
 public final class BatchCheck {
     /** Ctrl-C also reaches the check command, possibly before it reaches this process. */
-    private final ShutdownState leaving = new ShutdownState(ShutdownState.SIGNAL);
+    private final ShutdownState shutdown = new ShutdownState(ShutdownState.SIGNAL_DELAY);
 
     private volatile Process running;
     private final String command;
-    private final boolean asks;
+    private final boolean prompts;
     private final boolean verbose;
     private final TypedLines in;
     private final String person;
@@ -39,15 +39,15 @@ public final class BatchCheck {
     /** @param in the source of the user's answers */
     public BatchCheck(CheckOptions options, InputStream in, String person) {
         this.command = options.command();
-        this.asks = options.asks();
+        this.prompts = options.asks();
         this.verbose = options.verbose();
         this.in = TypedLines.of(in);
         this.person = person;
     }
 
     /** Whether there is anything to do after a batch. */
-    public boolean any() {
-        return command != null || asks;
+    public boolean hasCheck() {
+        return command != null || prompts;
     }
 
     /** Whether the release log includes every write. */
@@ -57,13 +57,13 @@ public final class BatchCheck {
 
     /** Kills the running check without producing a verdict, because this process is detaching from the release. */
     void stop() {
-        leaving.now();
-        end(running);
+        shutdown.start();
+        kill(running);
     }
 
     /** Prompts for confirmation before anything has started, and blocks until the user responds. */
     public boolean confirmed(String question, Consumer<String> log) throws InterruptedException {
-        return answer(question, log, new CompletableFuture<>());
+        return prompt(question, log, new CompletableFuture<>());
     }
 
     /**
@@ -76,19 +76,19 @@ public final class BatchCheck {
         return run(environment, label, images, log, Optional::empty);
     }
 
-    /** @param asking records the pending prompt, so that other processes can see it */
+    /** @param voteRecorder records the pending prompt, so that other processes can see it */
     CompletableFuture<Verdict> run(
             Map<String, String> environment,
             String label,
             String images,
             Consumer<String> log,
-            Supplier<Optional<TerminalVote>> asking) {
+            Supplier<Optional<TerminalVote>> voteRecorder) {
         CompletableFuture<Verdict> verdict = new CompletableFuture<>();
         Thread thread = new Thread(
                 () -> {
                     try {
-                        Verdict found = verdict(environment, label, images, log, verdict, asking);
-                        if (!leaving.already()) {
+                        Verdict found = verdict(environment, label, images, log, verdict, voteRecorder);
+                        if (!shutdown.isStarted()) {
                             verdict.complete(found);
                         }
                     } catch (IOException e) {
@@ -109,21 +109,22 @@ public final class BatchCheck {
             String label,
             String images,
             Consumer<String> log,
-            CompletableFuture<Verdict> asked,
-            Supplier<Optional<TerminalVote>> asking)
+            CompletableFuture<Verdict> pendingVerdict,
+            Supplier<Optional<TerminalVote>> voteRecorder)
             throws IOException, InterruptedException {
         if (command != null) {
-            int code = shell(environment, log, asked);
+            int code = shell(environment, log, pendingVerdict);
             if (code != 0) {
                 return new Verdict.Rejected("the check of " + label + " ended with exit code " + code + ": " + command);
             }
         }
-        if (!asks) {
+        if (!prompts) {
             return new Verdict.Passed();
         }
-        Optional<TerminalVote> vote = asking.get();
-        boolean yes = answer(label + " is done" + (images.isEmpty() ? "" : ": " + images) + ". Go on?", log, asked);
-        if (!leaving.already() && !asked.isDone()) {
+        Optional<TerminalVote> vote = voteRecorder.get();
+        boolean yes =
+                prompt(label + " is done" + (images.isEmpty() ? "" : ": " + images) + ". Go on?", log, pendingVerdict);
+        if (!shutdown.isStarted() && !pendingVerdict.isDone()) {
             vote.ifPresent(note -> note.answered(yes));
         }
         if (!yes) {
@@ -134,14 +135,14 @@ public final class BatchCheck {
     }
 
     /** End of input counts as no, unless the terminal was closed. */
-    private boolean answer(String question, Consumer<String> log, CompletableFuture<?> asked)
+    private boolean prompt(String question, Consumer<String> log, CompletableFuture<?> pendingVerdict)
             throws InterruptedException {
         CompletableFuture<Optional<Boolean>> typed =
                 in.ask(() -> log.accept(question + " [y/n]"), line -> TerminalAnswer.of(line)
-                        .filter(said -> said.comment().isEmpty())
+                        .filter(input -> input.comment().isEmpty())
                         .map(TerminalAnswer::yes));
-        asked.whenComplete((verdict, failure) -> typed.cancel(false));
-        String why = "no more input";
+        pendingVerdict.whenComplete((verdict, failure) -> typed.cancel(false));
+        String reason = "no more input";
         try {
             Optional<Boolean> answer = typed.get();
             if (answer.isPresent()) {
@@ -151,41 +152,41 @@ public final class BatchCheck {
             // The verdict is no longer needed.
             return false;
         } catch (ExecutionException e) {
-            why = "the answer cannot be read: " + Causes.words(e);
+            reason = "the answer cannot be read: " + Causes.describe(e);
         }
-        if (!leaving.soon()) {
-            log.accept("(" + why + ": no)");
+        if (!shutdown.awaitStart()) {
+            log.accept("(" + reason + ": no)");
         }
         return false;
     }
 
-    private int shell(Map<String, String> environment, Consumer<String> log, CompletableFuture<Verdict> asked)
+    private int shell(Map<String, String> environment, Consumer<String> log, CompletableFuture<Verdict> pendingVerdict)
             throws IOException, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder("sh", "-c", command).redirectErrorStream(true);
         builder.environment().putAll(environment);
         Process process = builder.start();
         process.getOutputStream().close();
         running = process;
-        asked.whenComplete((verdict, failure) -> {
-            if (asked.isCancelled()) {
-                end(process);
+        pendingVerdict.whenComplete((verdict, failure) -> {
+            if (pendingVerdict.isCancelled()) {
+                kill(process);
             }
         });
-        try (BufferedReader said =
+        try (BufferedReader input =
                 new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8))) {
-            for (String line = said.readLine(); line != null; line = said.readLine()) {
+            for (String line = input.readLine(); line != null; line = input.readLine()) {
                 log.accept("| " + line);
             }
         }
         int code = process.waitFor();
-        boolean both = leaving.soon(ShutdownState.after(code));
+        boolean alsoStopping = shutdown.soon(ShutdownState.delayFor(code));
         if (ShutdownState.signalled(code)) {
-            log.accept("the check was stopped by a signal" + (both ? ", and so is this command" : ""));
+            log.accept("the check was stopped by a signal" + (alsoStopping ? ", and so is this command" : ""));
         }
         return code;
     }
 
-    private static void end(Process process) {
+    private static void kill(Process process) {
         if (process != null) {
             process.descendants().forEach(ProcessHandle::destroy);
             process.destroy();

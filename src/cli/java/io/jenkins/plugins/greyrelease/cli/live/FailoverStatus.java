@@ -53,7 +53,7 @@ public final class FailoverStatus {
         List<String> lines = new ArrayList<>();
         groups.forEach((group, members) -> {
             lines.add(title(group));
-            members.forEach(move -> lines.add("  " + move.app().words() + "  " + CountText.of(move.pods(), "pod")
+            members.forEach(move -> lines.add("  " + move.app().describe() + "  " + CountText.of(move.pods(), "pod")
                     + (move.id().isEmpty() ? "" : ", move " + move.id())
                     + (move.missing() == 0 ? "" : ", " + move.missing() + " missing in " + move.host())));
             lines.add(command(group, members, options));
@@ -75,15 +75,16 @@ public final class FailoverStatus {
 
     private static String command(Group group, List<OpenMove> members, List<String> options) {
         boolean isFinished = members.stream().noneMatch(OpenMove::isUnfinished);
-        List<String> words = new ArrayList<>(List.of("grey", "failover", "--from", group.home(), "--to"));
-        words.add(group.host().isEmpty() ? "CLUSTER" : group.host());
-        words.addAll(List.of("--namespaces", joined(members, move -> move.app().namespace())));
-        words.addAll(List.of("--apps", joined(members, move -> move.app().words())));
-        words.addAll(options);
+        List<String> arguments = new ArrayList<>(List.of("grey", "failover", "--from", group.home(), "--to"));
+        arguments.add(group.host().isEmpty() ? "CLUSTER" : group.host());
+        arguments.addAll(
+                List.of("--namespaces", joined(members, move -> move.app().namespace())));
+        arguments.addAll(List.of("--apps", joined(members, move -> move.app().describe())));
+        arguments.addAll(options);
         if (isFinished || group.state() == OpenMove.State.RETURNING) {
-            words.add("--back");
+            arguments.add("--back");
         }
-        return (isFinished ? StatusText.RETURN_COMMAND : StatusText.FINISH_COMMAND) + String.join(" ", words);
+        return (isFinished ? StatusText.RETURN_COMMAND : StatusText.FINISH_COMMAND) + String.join(" ", arguments);
     }
 
     private static String joined(List<OpenMove> moves, Function<OpenMove, String> part) {

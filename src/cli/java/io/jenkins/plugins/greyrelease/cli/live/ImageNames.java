@@ -5,7 +5,7 @@ import java.util.stream.Collectors;
 
 /** Shortens image names as far as they remain distinguishable. */
 public final class ImageNames {
-    private static final int DIGITS = 8;
+    private static final int DIGEST_LENGTH = 8;
 
     private ImageNames() {}
 
@@ -14,12 +14,12 @@ public final class ImageNames {
         List<String> before = from.stream().filter(each -> !to.contains(each)).toList();
         List<String> after = to.stream().filter(each -> !from.contains(each)).toList();
         if (before.isEmpty() && after.isEmpty()) {
-            return from.isEmpty() ? "" : shown(from) + ", other fields of the pod template";
+            return from.isEmpty() ? "" : shortened(from) + ", other fields of the pod template";
         }
-        boolean alike = shown(before).equals(shown(after));
-        String old = alike ? String.join(", ", before) : shown(before);
-        String fresh = alike ? String.join(", ", after) : shown(after);
-        return (old.isEmpty() ? "" : old + " -> ") + fresh;
+        boolean alike = shortened(before).equals(shortened(after));
+        String oldNames = alike ? String.join(", ", before) : shortened(before);
+        String newNames = alike ? String.join(", ", after) : shortened(after);
+        return (oldNames.isEmpty() ? "" : oldNames + " -> ") + newNames;
     }
 
     /**
@@ -29,15 +29,15 @@ public final class ImageNames {
      */
     public static String change(List<String> from, List<String> to, String config) {
         boolean same = from.containsAll(to) && to.containsAll(from);
-        return config.isEmpty() ? change(from, to) : (same ? shown(to) : change(from, to)) + ", " + config;
+        return config.isEmpty() ? change(from, to) : (same ? shortened(to) : change(from, to)) + ", " + config;
     }
 
     /** Returns short names such as {@code cart:1.9, agent:7}. */
-    public static String shown(List<String> images) {
-        return images.stream().map(ImageNames::shown).collect(Collectors.joining(", "));
+    public static String shortened(List<String> images) {
+        return images.stream().map(ImageNames::shortened).collect(Collectors.joining(", "));
     }
 
-    private static String shown(String image) {
+    private static String shortened(String image) {
         String name = image.substring(image.lastIndexOf('/') + 1);
         int digest = name.indexOf('@');
         if (digest < 0) {
@@ -47,6 +47,6 @@ public final class ImageNames {
         int from = name.indexOf(':', digest) + 1;
         return tagged.contains(":")
                 ? tagged
-                : tagged + "@" + name.substring(from, Math.min(name.length(), from + DIGITS));
+                : tagged + "@" + name.substring(from, Math.min(name.length(), from + DIGEST_LENGTH));
     }
 }

@@ -36,7 +36,7 @@ import java.util.function.Consumer;
 public class LiveHost implements StepEnvironment {
     private static final Ids IDS = new RandomIds();
 
-    private final RegistryTroubles troubles = new RegistryTroubles(this::log);
+    private final RegistryTroubles registryErrors = new RegistryTroubles(this::log);
     private final LiveSession session;
     private final Releases releases;
     private final BatchCheck check;
@@ -61,8 +61,8 @@ public class LiveHost implements StepEnvironment {
     }
 
     /** Sets a listener for release events. */
-    public void listen(Consumer<ReleaseEvent> hears) {
-        listener = hears;
+    public void listen(Consumer<ReleaseEvent> eventListener) {
+        listener = eventListener;
     }
 
     /** Whether the log includes every write. */
@@ -102,7 +102,7 @@ public class LiveHost implements StepEnvironment {
 
     @Override
     public Registries registries() {
-        return troubles.of(session.registries(), scheduler());
+        return registryErrors.of(session.registries(), scheduler());
     }
 
     @Override
@@ -116,8 +116,8 @@ public class LiveHost implements StepEnvironment {
     }
 
     @Override
-    public RunNotifier news() {
-        return session.news();
+    public RunNotifier notifier() {
+        return session.notifier();
     }
 
     @Override
@@ -159,7 +159,7 @@ public class LiveHost implements StepEnvironment {
             return CompletableFuture.completedFuture(null);
         } catch (IOException e) {
             return CompletableFuture.failedFuture(
-                    new IOException("'" + path + "' cannot be written: " + Causes.words(e), e));
+                    new IOException("'" + path + "' cannot be written: " + Causes.describe(e), e));
         }
     }
 

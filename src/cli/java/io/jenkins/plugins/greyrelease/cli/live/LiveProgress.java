@@ -18,14 +18,14 @@ public final class LiveProgress implements RehearsalProgress {
     /** The kinds of mark whose text is more informative than their title. */
     private static final Set<Mark.Kind> NAMED = EnumSet.of(Mark.Kind.BATCH, Mark.Kind.NOTE);
 
-    private static final int MOST_LINES = 20;
+    private static final int MAX_LINES = 20;
     private static final String UP_AND_CLEAR = "\u001b[%dA\u001b[J";
 
     private final PrintWriter out;
     private final LogProgress log;
     private final Map<List<String>, PodSample> pods = new LinkedHashMap<>();
-    private final Map<String, String> doing = new LinkedHashMap<>();
-    private int drawn;
+    private final Map<String, String> activity = new LinkedHashMap<>();
+    private int drawnLines;
 
     public LiveProgress(PrintWriter out) {
         this.out = out;
@@ -34,40 +34,40 @@ public final class LiveProgress implements RehearsalProgress {
 
     @Override
     public void log(Duration at, String line) {
-        above(() -> log.log(at, line));
+        printAboveBars(() -> log.log(at, line));
     }
 
     @Override
     public void mark(Mark mark) {
         if (mark.cluster() != null) {
-            doing.put(
+            activity.put(
                     mark.cluster(),
                     NAMED.contains(mark.kind()) ? mark.text() : mark.kind().title());
         }
-        above(() -> log.mark(mark));
+        printAboveBars(() -> log.mark(mark));
     }
 
     @Override
     public void pods(PodSample sample) {
         pods.put(List.of(sample.cluster(), sample.app()), sample);
-        above(() -> {});
+        printAboveBars(() -> {});
     }
 
     /** Leaves the current progress bars on the screen. */
     public void end() {
-        drawn = 0;
+        drawnLines = 0;
     }
 
-    private void above(Runnable lines) {
-        if (drawn > 0) {
-            PlainOutput.steer(out, String.format(UP_AND_CLEAR, drawn));
+    private void printAboveBars(Runnable lines) {
+        if (drawnLines > 0) {
+            PlainOutput.writeControlSequence(out, String.format(UP_AND_CLEAR, drawnLines));
         }
         lines.run();
-        drawn = 0;
+        drawnLines = 0;
         for (PodSample sample : pods.values()) {
-            if (drawn < MOST_LINES) {
-                out.println(line(sample, doing.getOrDefault(sample.cluster(), "")));
-                drawn++;
+            if (drawnLines < MAX_LINES) {
+                out.println(line(sample, activity.getOrDefault(sample.cluster(), "")));
+                drawnLines++;
             }
         }
         out.flush();
@@ -77,11 +77,11 @@ public final class LiveProgress implements RehearsalProgress {
      * Formats a line such as {@code gd9-a cart ####++====== 4 new 6 old of 10 Batch 2 of 3}, where {@code #} is new and
      * ready, {@code +} is not ready, and {@code =} is old and ready.
      */
-    static String line(PodSample sample, String doing) {
-        int most = Math.max(1, Math.max(sample.pods(), sample.desired()));
-        int newReady = cells(sample.newReady(), most);
-        int starting = cells(sample.newReady() + sample.pods() - sample.ready(), most) - newReady;
-        int all = cells(sample.pods(), most);
+    static String line(PodSample sample, String activity) {
+        int scale = Math.max(1, Math.max(sample.pods(), sample.desired()));
+        int newReady = cells(sample.newReady(), scale);
+        int starting = cells(sample.newReady() + sample.pods() - sample.ready(), scale) - newReady;
+        int all = cells(sample.pods(), scale);
         String bar = "#".repeat(newReady) + "+".repeat(starting) + "=".repeat(Math.max(0, all - newReady - starting));
         return String.format(
                 "  %-12s %-16s %-" + WIDTH + "s %3d new %3d old of %-3d %s",
@@ -91,10 +91,10 @@ public final class LiveProgress implements RehearsalProgress {
                 sample.newReady(),
                 sample.oldReady(),
                 sample.desired(),
-                doing.length() > 40 ? doing.substring(0, 40) : doing);
+                activity.length() > 40 ? activity.substring(0, 40) : activity);
     }
 
-    private static int cells(int pods, int most) {
-        return pods * WIDTH / most;
+    private static int cells(int pods, int scale) {
+        return pods * WIDTH / scale;
     }
 }

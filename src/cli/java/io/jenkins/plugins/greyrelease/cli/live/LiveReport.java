@@ -62,8 +62,8 @@ public final class LiveReport {
     }
 
     /** Wraps the engine to record its releases, if a report was requested. */
-    public static Releases over(Releases engine, Optional<LiveReport> wanted) {
-        return wanted.map(report -> report.watching(engine)).orElse(engine);
+    public static Releases over(Releases engine, Optional<LiveReport> requested) {
+        return requested.map(report -> report.watching(engine)).orElse(engine);
     }
 
     private Releases watching(Releases engine) {
@@ -81,7 +81,7 @@ public final class LiveReport {
     /** Records the start of a Jenkinsfile step. Its arguments may contain a secret, so only stages keep their label. */
     public synchronized void stepStarted(String id, String parentId, String name, String label, Position position) {
         boolean stage = name.equals("stage");
-        trace.stepStarted(StepSpan.begun(id, parentId, name, stage ? label : "", at(), position));
+        trace.stepStarted(StepSpan.started(id, parentId, name, stage ? label : "", at(), position));
     }
 
     public synchronized void stepEnded(String id, StepStatus status) {
@@ -98,19 +98,19 @@ public final class LiveReport {
      *
      * @param result the Jenkins build result
      * @param failure the reason for the failure; empty on success
-     * @param refused whether the run was rejected before it changed anything
+     * @param rejected whether the run was rejected before it changed anything
      */
-    public void write(String result, String failure, boolean refused) {
+    public void write(String result, String failure, boolean rejected) {
         try {
-            Files.writeString(file, page(result, failure, refused));
+            Files.writeString(file, page(result, failure, rejected));
             err.println("grey: the report is in " + file);
         } catch (IOException e) {
-            err.println("grey: the report could not be written to " + file + ": " + Causes.words(e));
+            err.println("grey: the report could not be written to " + file + ": " + Causes.describe(e));
         }
         err.flush();
     }
 
-    private synchronized String page(String result, String failure, boolean refused) {
+    private synchronized String page(String result, String failure, boolean rejected) {
         Duration length = at();
         trace.clusters(releases.stream()
                 .flatMap(release -> release.spec.clusters().stream())
@@ -125,7 +125,7 @@ public final class LiveReport {
                 .sorted(Comparator.comparing(Mark::at))
                 .forEach(trace::mark);
         releases.forEach(each -> each.outcomes(length));
-        trace.failed(failure, refused);
+        trace.failed(failure, rejected);
         return Report.html(trace.finish(length, result));
     }
 

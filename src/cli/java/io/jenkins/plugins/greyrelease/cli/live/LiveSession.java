@@ -43,10 +43,10 @@ import java.util.function.Consumer;
  * the thread that opened the session, see {@link CtrlC}.
  */
 public final class LiveSession implements AutoCloseable {
-    private static final int LAST_WORDS_SECONDS = 10;
+    private static final int FLUSH_TIMEOUT_SECONDS = 10;
 
     private final Connections connections;
-    private final RunNotifier news;
+    private final RunNotifier notifier;
     private final PrintWriter err;
     private final Ids ids = new RandomIds();
     private final RunRef run = new RunRef("grey " + ids.next(8), "");
@@ -54,9 +54,9 @@ public final class LiveSession implements AutoCloseable {
     private final String person;
     private Optional<ProcessLock> lock;
 
-    private LiveSession(Connections connections, RunNotifier news, PrintWriter err) {
+    private LiveSession(Connections connections, RunNotifier notifier, PrintWriter err) {
         this.connections = connections;
-        this.news = news;
+        this.notifier = notifier;
         this.err = err;
         this.person = System.getProperty("user.name", "somebody");
     }
@@ -80,12 +80,12 @@ public final class LiveSession implements AutoCloseable {
             err.println("grey: " + line);
             err.flush();
         };
-        RunNotifier news = new RunNotifier(
+        RunNotifier notifier = new RunNotifier(
                 new NotificationSender(() -> destinations, scheduler, log),
                 new Tickets(services::jira, scheduler, LinkStore.none(), (run, line) -> log.accept(line), run -> false),
                 new Commits(
                         services::gitlab, scheduler, LinkStore.none(), (run, line) -> log.accept(line), run -> false));
-        return new LiveSession(connections, news, err);
+        return new LiveSession(connections, notifier, err);
     }
 
     public Fleet fleet() {
@@ -102,14 +102,14 @@ public final class LiveSession implements AutoCloseable {
         return connections.services();
     }
 
-    public RunNotifier news() {
-        return news;
+    public RunNotifier notifier() {
+        return notifier;
     }
 
     /** Reports the end of the run to its tickets, waits briefly, and prints the updates that were not delivered. */
-    public void ended(boolean success, String how) {
-        if (!waited(news.ended(run.id(), success, how))) {
-            news.untold()
+    public void ended(boolean success, String result) {
+        if (!completesInTime(notifier.ended(run.id(), success, result))) {
+            notifier.undelivered()
                     .thenAccept(all -> all.forEach(each -> err.println("grey: " + each)))
                     .join();
             err.flush();
@@ -117,9 +117,9 @@ public final class LiveSession implements AutoCloseable {
     }
 
     /** @return whether the future completed within the timeout */
-    private static boolean waited(CompletableFuture<?> what) {
+    private static boolean completesInTime(CompletableFuture<?> future) {
         try {
-            what.get(LAST_WORDS_SECONDS, TimeUnit.SECONDS);
+            future.get(FLUSH_TIMEOUT_SECONDS, TimeUnit.SECONDS);
             return true;
         } catch (ExecutionException e) {
             throw new CompletionException(Causes.of(e));
@@ -154,7 +154,7 @@ public final class LiveSession implements AutoCloseable {
     }
 
     /** Creates an engine whose Leases name the user and the host. */
-    public ReleaseEngine rollouts() {
+    public ReleaseEngine newEngine() {
         return new ReleaseEngine(
                         this::fleet,
                         this::registries,
@@ -177,8 +177,8 @@ public final class LiveSession implements AutoCloseable {
     }
 
     /** Predicts the result of a release that starts now. */
-    public CompletableFuture<ReleaseForecast> forecast(ReleaseSpec wanted) {
-        return ReleaseForecast.of(fleet(), registries(), wanted, scheduler(), ids, ExtensionJars.installed());
+    public CompletableFuture<ReleaseForecast> forecast(ReleaseSpec releaseSpec) {
+        return ReleaseForecast.of(fleet(), registries(), releaseSpec, scheduler(), ids, ExtensionJars.installed());
     }
 
     private static String host() {
@@ -195,9 +195,9 @@ public final class LiveSession implements AutoCloseable {
      *
      * @throws InterruptedException on Ctrl-C, see {@link CtrlC}
      */
-    public static <T> T await(CompletableFuture<T> answer) throws InterruptedException {
+    public static <T> T await(CompletableFuture<T> future) throws InterruptedException {
         try {
-            return answer.get();
+            return future.get();
         } catch (ExecutionException e) {
             throw new CompletionException(Causes.of(e));
         }
@@ -205,16 +205,16 @@ public final class LiveSession implements AutoCloseable {
 
     @Override
     public void close() {
-        if (!waited(news.sender().idle())) {
+        if (!completesInTime(notifier.sender().idle())) {
             err.println("grey: some notifications could not be sent");
             err.flush();
         }
         connections.close();
         ctrlC.close();
-        letGo();
+        releaseLock();
     }
 
-    private synchronized void letGo() {
+    private synchronized void releaseLock() {
         if (lock != null) {
             lock.ifPresent(ProcessLock::close);
         }

@@ -26,27 +26,27 @@ public final class ModesAdvice {
      *     separately as a missing permission
      */
     public static CompletableFuture<List<String>> of(Cluster cluster, ClusterSpec spec, List<String> namespaces) {
-        List<CompletableFuture<List<SpoiledModes>>> asked = namespaces.isEmpty()
+        List<CompletableFuture<List<SpoiledModes>>> searches = namespaces.isEmpty()
                 ? List.of(SpoiledModes.find(cluster, null))
                 : namespaces.stream()
                         .map(each -> SpoiledModes.find(cluster, each))
                         .toList();
-        return Futures.all(asked)
+        return Futures.all(searches)
                 .thenApply(all -> all.stream()
                         .flatMap(List::stream)
-                        .map(each -> words(each, spec))
+                        .map(each -> describe(each, spec))
                         .toList())
                 .exceptionally(failure -> {
-                    if (Causes.of(failure) instanceof KubeException refusal) {
-                        return refusal.reason() == KubeException.Reason.FORBIDDEN
+                    if (Causes.of(failure) instanceof KubeException error) {
+                        return error.reason() == KubeException.Reason.FORBIDDEN
                                 ? List.of()
-                                : List.of("file modes of volumes were not looked at: " + refusal.getMessage());
+                                : List.of("file modes of volumes were not looked at: " + error.getMessage());
                     }
                     throw new CompletionException(failure);
                 });
     }
 
-    static String words(SpoiledModes found, ClusterSpec spec) {
+    static String describe(SpoiledModes found, ClusterSpec spec) {
         String context = spec.access()
                 .filter(Access.Kubeconfig.class::isInstance)
                 .map(access -> " --context " + ResumeHint.quoted(((Access.Kubeconfig) access).context()))

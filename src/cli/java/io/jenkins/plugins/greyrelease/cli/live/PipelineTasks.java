@@ -17,7 +17,7 @@ import java.util.function.Consumer;
  */
 public final class PipelineTasks {
     private final SerialScheduler scheduler;
-    private final List<Task> underWay = new CopyOnWriteArrayList<>();
+    private final List<Task> inProgress = new CopyOnWriteArrayList<>();
 
     /** A running step. */
     private record Task(String step, TaskRunner work, CompletableFuture<StepOutcome> end) {}
@@ -33,14 +33,14 @@ public final class PipelineTasks {
 
     public CompletableFuture<StepOutcome> start(String step, TaskRunner work) {
         Task task = new Task(step, work, work.start());
-        underWay.add(task);
-        task.end().whenComplete((outcome, broken) -> underWay.remove(task));
+        inProgress.add(task);
+        task.end().whenComplete((outcome, failure) -> inProgress.remove(task));
         return task.end();
     }
 
     /** Requests all running tasks to stop. */
     public Stopping stop(String by) {
-        List<Task> stopping = List.copyOf(underWay);
+        List<Task> stopping = List.copyOf(inProgress);
         stopping.forEach(each -> each.work().stop(by));
         return new Stopping(stopping);
     }
@@ -58,20 +58,20 @@ public final class PipelineTasks {
         }
 
         /** Describes the outcome of each task. */
-        public List<String> words() {
-            List<String> words = new ArrayList<>();
+        public List<String> describe() {
+            List<String> lines = new ArrayList<>();
             for (Task each : tasks) {
                 boolean ended = each.end().isDone() && !each.end().isCompletedExceptionally();
-                words.add(each.step() + ": "
+                lines.add(each.step() + ": "
                         + (ended
-                                ? told(each.end().join())
+                                ? summary(each.end().join())
                                 : "did not end in time (" + each.work().status()
                                         + "). What it has begun is left as it is; run it again to go on"));
             }
-            return words;
+            return lines;
         }
 
-        private static String told(StepOutcome outcome) {
+        private static String summary(StepOutcome outcome) {
             return outcome.message().isEmpty() ? "ended" : outcome.message();
         }
     }

@@ -30,11 +30,11 @@ import java.util.stream.Collectors;
 
 /** Runs one release until it ends. On Ctrl-C, the release is left in its current state and can be resumed. */
 public final class ReleaseDriver {
-    private static final long LET_GO_SECONDS = 10;
+    private static final long DETACH_TIMEOUT_SECONDS = 10;
     /** With more clusters than this, the results are grouped. */
-    private static final int NAMED = 10;
+    private static final int MAX_LISTED_CLUSTERS = 10;
     /** After any of these events, the release may have changed a cluster. */
-    private static final Set<Kind> BEGUN =
+    private static final Set<Kind> STARTED_KINDS =
             EnumSet.of(Kind.ATTACHED, Kind.CLUSTER_STARTED, Kind.BATCH_STARTED, Kind.WROTE);
 
     /** The cluster states of a release that has not ended. */
@@ -46,14 +46,14 @@ public final class ReleaseDriver {
     private final String resume;
     private Optional<SavedRelease> planned = Optional.empty();
     private Optional<LiveReport> report = Optional.empty();
-    private volatile boolean begun;
+    private volatile boolean started;
     /** The text of the last event, which is already in the log. */
-    private volatile String logged = "";
+    private volatile String lastLogged = "";
 
     /** Whether another process aborted the release. */
     private volatile boolean aborted;
 
-    private final Set<String> silent = new ConcurrentSkipListSet<>();
+    private final Set<String> unreachable = new ConcurrentSkipListSet<>();
 
     /** @param resume the command line that resumes the release */
     public ReleaseDriver(LiveHost host, PrintWriter out, PrintWriter err, String resume) {
@@ -61,7 +61,7 @@ public final class ReleaseDriver {
         this.out = out;
         this.err = err;
         this.resume = resume;
-        host.listen(this::hear);
+        host.listen(this::onEvent);
     }
 
     /**
@@ -78,8 +78,8 @@ public final class ReleaseDriver {
     }
 
     /** Writes a report when the release ends or is detached. Call before {@link #drive}. */
-    public ReleaseDriver reporting(Optional<LiveReport> wanted) {
-        report = wanted;
+    public ReleaseDriver reporting(Optional<LiveReport> requested) {
+        report = requested;
         return this;
     }
 
@@ -88,36 +88,37 @@ public final class ReleaseDriver {
      *
      * @param checked whether a check follows each batch
      */
-    public int drive(Wanted wanted, boolean checked) {
+    public int drive(Wanted requested, boolean checked) {
         return drive(
-                new ReleaseRun(host, wanted.spec(), checked, wanted.ifBusy()).asPlanned(planned), wanted.outcome());
+                new ReleaseRun(host, requested.spec(), checked, requested.ifBusy()).asPlanned(planned),
+                requested.outcome());
     }
 
     /**
      * Runs a release that was prepared with this driver's host.
      *
-     * @param wanted the outcome that counts as success
+     * @param requested the outcome that counts as success
      */
-    public int drive(ReleaseRun run, String wanted) {
+    public int drive(ReleaseRun run, String requested) {
         CompletableFuture<StepOutcome> outcome = run.start();
         try {
-            return told(LiveSession.await(outcome), wanted);
+            return reportOutcome(LiveSession.await(outcome), requested);
         } catch (InterruptedException e) {
-            return letGo(run.release());
+            return detach(run.release());
         }
     }
 
-    private void hear(ReleaseEvent event) {
-        logged = event.text();
-        begun |= BEGUN.contains(event.kind());
+    private void onEvent(ReleaseEvent event) {
+        lastLogged = event.text();
+        started |= STARTED_KINDS.contains(event.kind());
         event.cluster().ifPresent(cluster -> {
             if (event.kind() == Kind.UNREACHABLE) {
-                silent.add(cluster);
+                unreachable.add(cluster);
             } else if (event.kind() == Kind.REACHABLE) {
-                silent.remove(cluster);
+                unreachable.remove(cluster);
             }
         });
-        aborted |= CommandAnswer.carriedOut(event)
+        aborted |= CommandAnswer.executedCommand(event)
                 .filter(order -> order.command() == Release.Command.ABORT)
                 .isPresent();
         if (event.kind() == Kind.PAUSED) {
@@ -125,7 +126,7 @@ public final class ReleaseDriver {
         }
     }
 
-    private int told(StepOutcome outcome, String wanted) {
+    private int reportOutcome(StepOutcome outcome, String requested) {
         synchronized (out) {
             if (outcome.result().get("clusters") instanceof List<?> clusters) {
                 lines(clusters, String.valueOf(outcome.result().get("image")))
@@ -133,14 +134,14 @@ public final class ReleaseDriver {
             }
             String reason = outcome.message();
             out.println(outcome.result().getOrDefault("outcome", "ended")
-                    + (reason.isEmpty() || logged.contains(reason) ? "" : ": " + reason));
+                    + (reason.isEmpty() || lastLogged.contains(reason) ? "" : ": " + reason));
             out.flush();
         }
         if (outcome.status() == Status.OPEN) {
             err.println("grey: it has not ended. Go on with: " + resume);
         } else if (outcome.status() == Status.REFUSED) {
             // In a terminal, the log above already shows the reason. Other callers may capture only stderr.
-            boolean known = Consoles.attended() && logged.contains(outcome.message());
+            boolean known = Consoles.isInteractive() && lastLogged.contains(outcome.message());
             err.println("grey: nothing was changed"
                     + (known
                             ? ""
@@ -151,7 +152,7 @@ public final class ReleaseDriver {
                 aborted ? Status.ABORTED.name() : outcome.status().name(),
                 outcome.message() + (outcome.status() == Status.OPEN ? "\nGo on with: " + resume : ""),
                 outcome.status() == Status.REFUSED));
-        if (!outcome.unreachable() && wanted.equals(outcome.result().get("outcome"))) {
+        if (!outcome.unreachable() && requested.equals(outcome.result().get("outcome"))) {
             return ExitCodes.OK;
         }
         return aborted ? ExitCodes.ABORTED : ExitCodes.of(outcome);
@@ -161,7 +162,7 @@ public final class ReleaseDriver {
     private List<String> lines(List<?> clusters, String image) {
         List<String> all =
                 clusters.stream().map(each -> line((Map<?, ?>) each, image)).toList();
-        if (host.verbose() || all.size() <= NAMED) {
+        if (host.verbose() || all.size() <= MAX_LISTED_CLUSTERS) {
             return all;
         }
         Map<String, List<String>> alike = clusters.stream()
@@ -187,7 +188,7 @@ public final class ReleaseDriver {
         Object ended = cluster.get("ended");
         // Omit the pod count if the release has not ended, because both versions may be serving.
         String pods = OPEN.contains(ended) ? "" : ", " + cluster.get("pods") + " pods";
-        String runs = "new".equals(ended) && !image.isBlank() ? " of " + ImageNames.shown(List.of(image)) : "";
+        String runs = "new".equals(ended) && !image.isBlank() ? " of " + ImageNames.shortened(List.of(image)) : "";
         return ended + pods + runs + (String.valueOf(reason).isEmpty() ? "" : ": " + reason);
     }
 
@@ -195,21 +196,21 @@ public final class ReleaseDriver {
      * Detaches from the release. The clusters keep their state, and the next process need not wait for the Lease to
      * expire.
      */
-    private int letGo(Release release) {
+    private int detach(Release release) {
         host.stop();
         try {
-            release.detach().get(LET_GO_SECONDS, TimeUnit.SECONDS);
+            release.detach().get(DETACH_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (TimeoutException | ExecutionException e) {
             err.println("grey: its Lease could not be released; the next process waits until it expires");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        if (!silent.isEmpty()) {
-            String clusters = String.join(",", silent);
+        if (!unreachable.isEmpty()) {
+            String clusters = String.join(",", unreachable);
             err.println("grey: " + clusters + " does not answer; to end the release without it, add --without "
                     + clusters + " to the next command");
         }
-        String left = begun
+        String left = started
                 ? "stopped; the release is left as it is. Go on with: " + resume
                 : "stopped before anything was changed";
         err.println("grey: " + left);

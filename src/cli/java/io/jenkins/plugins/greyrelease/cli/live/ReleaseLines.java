@@ -26,18 +26,18 @@ import java.util.function.BiConsumer;
  */
 public final class ReleaseLines {
     /** Intermediate events, which are omitted because a later event reports their result. */
-    private static final Set<Kind> STEPS =
+    private static final Set<Kind> INTERMEDIATE_KINDS =
             EnumSet.of(Kind.WROTE, Kind.HANDOVER, Kind.FREEZE, Kind.THAW, Kind.CLUSTER_STARTED);
     /** Events that are appended to the pending line of their cluster. */
-    private static final Set<Kind> FOLLOW =
+    private static final Set<Kind> APPENDED_KINDS =
             EnumSet.of(Kind.CHECK_PASSED, Kind.UNCHECKED, Kind.SOAKING, Kind.CLUSTER_DONE);
 
     /** The delay after which the start of an unfinished batch is logged. */
-    private static final Duration SLOW = Duration.ofMinutes(2);
+    private static final Duration SLOW_BATCH_DELAY = Duration.ofMinutes(2);
 
-    private static final Duration SOON = Duration.ofMinutes(1);
+    private static final Duration APPEND_DELAY = Duration.ofMinutes(1);
     /** The maximum number of lines for one event. A plan for many clusters has hundreds. */
-    private static final int MOST = 15;
+    private static final int MAX_LINES = 15;
 
     private static final DateTimeFormatter CLOCK =
             DateTimeFormatter.ofPattern("HH:mm:ss").withZone(ZoneId.systemDefault());
@@ -45,13 +45,13 @@ public final class ReleaseLines {
     private final Scheduler scheduler;
     private final BiConsumer<Instant, String> out;
     private final Map<String, Waits> waiting = new LinkedHashMap<>();
-    private boolean begun;
+    private boolean started;
 
     /**
      * @param at the time of the first event in the line
      * @param begins whether the line only announces the start of a batch
      */
-    private record Waits(Instant at, String line, boolean begins, Scheduler.Timer timer) {}
+    private record Waits(Instant at, String line, boolean isBatchStart, Scheduler.Timer timer) {}
 
     public ReleaseLines(Scheduler scheduler, BiConsumer<Instant, String> out) {
         this.scheduler = scheduler;
@@ -61,24 +61,24 @@ public final class ReleaseLines {
     public synchronized void event(ReleaseEvent event) {
         String cluster = event.cluster().orElse("");
         // Keep the first CLUSTER_STARTED event, because it contains the plan hash.
-        boolean first = event.kind() == Kind.CLUSTER_STARTED && !begun;
-        begun |= first;
-        if (STEPS.contains(event.kind()) && !first) {
+        boolean first = event.kind() == Kind.CLUSTER_STARTED && !started;
+        started |= first;
+        if (INTERMEDIATE_KINDS.contains(event.kind()) && !first) {
             return;
         }
-        if (cluster.isEmpty() || !FOLLOW.contains(event.kind()) && !isOfBatch(event.kind())) {
+        if (cluster.isEmpty() || !APPENDED_KINDS.contains(event.kind()) && !isOfBatch(event.kind())) {
             flush();
             // This event supersedes any pending "batch started" line.
             waiting.keySet().removeIf(name -> cluster.isEmpty() || cluster.equals(name));
-            out.accept(event.at(), prefix(cluster) + cut(words(event).stripTrailing()));
+            out.accept(event.at(), prefix(cluster) + truncate(describe(event).stripTrailing()));
             return;
         }
         Waits before = waiting.remove(cluster);
         if (before != null) {
             before.timer().cancel();
         }
-        boolean follows = before != null && !before.begins();
-        if (follows && !FOLLOW.contains(event.kind())) {
+        boolean follows = before != null && !before.isBatchStart();
+        if (follows && !APPENDED_KINDS.contains(event.kind())) {
             out.accept(before.at(), before.line());
             follows = false;
         }
@@ -88,32 +88,38 @@ public final class ReleaseLines {
             out.accept(at, line);
             return;
         }
-        boolean begins = event.kind() == Kind.BATCH_STARTED;
+        boolean isBatchStart = event.kind() == Kind.BATCH_STARTED;
         waiting.put(
-                cluster, new Waits(at, line, begins, scheduler.after(begins ? SLOW : SOON, () -> late(cluster, line))));
+                cluster,
+                new Waits(
+                        at,
+                        line,
+                        isBatchStart,
+                        scheduler.after(
+                                isBatchStart ? SLOW_BATCH_DELAY : APPEND_DELAY, () -> flushIfPending(cluster, line))));
     }
 
     /** Prints the pending lines, so that they appear before other output. */
     public synchronized void flush() {
-        waiting.values().removeIf(waits -> {
-            if (!waits.begins()) {
-                waits.timer().cancel();
-                out.accept(waits.at(), waits.line());
+        waiting.values().removeIf(pending -> {
+            if (!pending.isBatchStart()) {
+                pending.timer().cancel();
+                out.accept(pending.at(), pending.line());
             }
-            return !waits.begins();
+            return !pending.isBatchStart();
         });
     }
 
-    private synchronized void late(String cluster, String line) {
-        Waits waits = waiting.get(cluster);
-        if (waits != null && waits.line().equals(line)) {
+    private synchronized void flushIfPending(String cluster, String line) {
+        Waits pending = waiting.get(cluster);
+        if (pending != null && pending.line().equals(line)) {
             waiting.remove(cluster);
-            out.accept(waits.at(), line);
+            out.accept(pending.at(), line);
         }
     }
 
     /** Expands commands, which the record stores in their label form: {@code pause.x7f2k.alice}. */
-    private static String words(ReleaseEvent event) {
+    private static String describe(ReleaseEvent event) {
         Message message = event.message();
         String text = message.text();
         if (message.code().equals("event.refused")) {
@@ -135,11 +141,11 @@ public final class ReleaseLines {
         return cluster.isEmpty() ? "" : "[" + cluster + "] ";
     }
 
-    private static String cut(String text) {
+    private static String truncate(String text) {
         List<String> lines = text.lines().toList();
-        return lines.size() <= MOST
+        return lines.size() <= MAX_LINES
                 ? text
-                : String.join("\n", lines.subList(0, MOST - 3)) + "\n... and " + (lines.size() - MOST + 3)
+                : String.join("\n", lines.subList(0, MAX_LINES - 3)) + "\n... and " + (lines.size() - MAX_LINES + 3)
                         + " more lines; --verbose shows them";
     }
 

@@ -22,13 +22,13 @@ public final class SimilarApp {
      *
      * @throws RefusedException if no cluster has the app; the message may suggest a similar name
      */
-    public static <T> T await(LiveSession session, AppKey wanted, CompletableFuture<T> asked)
+    public static <T> T await(LiveSession session, AppKey wanted, CompletableFuture<T> request)
             throws InterruptedException {
         try {
-            return LiveSession.await(asked);
+            return LiveSession.await(request);
         } catch (CompletionException e) {
             if (e.getCause() instanceof UnknownAppException unknown) {
-                throw new RefusedException(unknown.getMessage() + question(session, wanted));
+                throw new RefusedException(unknown.getMessage() + suggestion(session, wanted));
             }
             throw e;
         }
@@ -47,23 +47,23 @@ public final class SimilarApp {
      * Queries all clusters and returns a "Did you mean" suffix for an error. Returns an empty string if the app exists
      * or no name is similar.
      */
-    public static String question(LiveSession session, AppKey wanted) throws InterruptedException {
+    public static String suggestion(LiveSession session, AppKey wanted) throws InterruptedException {
         try (FleetWatch fleet = new FleetWatch(session.fleet(), Optional.of(wanted), session.scheduler())) {
-            return question(wanted, LiveSession.await(fleet.names()));
+            return suggestion(wanted, LiveSession.await(fleet.names()));
         }
     }
 
     /** Suggests one of the known apps: the same name in another namespace, or a similar name. */
-    public static String question(AppKey wanted, Set<AppKey> known) {
+    public static String suggestion(AppKey wanted, Set<AppKey> known) {
         if (known.contains(wanted)) {
             return "";
         }
         return known.stream()
                 .filter(each -> each.app().equals(wanted.app()))
-                .map(AppKey::words)
+                .map(AppKey::describe)
                 .min(Comparator.naturalOrder())
                 .or(() -> ProcessNames.nearest(
-                        wanted.words(), known.stream().map(AppKey::words).toList()))
+                        wanted.describe(), known.stream().map(AppKey::describe).toList()))
                 .map(like -> ". Did you mean " + like + "?")
                 .orElse("");
     }

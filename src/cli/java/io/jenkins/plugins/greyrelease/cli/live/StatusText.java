@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 /** Formats releases in progress for a terminal, with a few wrapped lines for each release. */
 public final class StatusText {
     /** With more clusters than this, only their number is shown. */
-    private static final int NAMED = 4;
+    private static final int MAX_LISTED_CLUSTERS = 4;
 
     private static final String COMMAND = "  to go on: ";
     static final String RETURN_COMMAND = "  to return: ";
@@ -82,9 +82,9 @@ public final class StatusText {
             Function<ReleaseOverview, String> resume,
             int rows,
             int width) {
-        String whole = of(clusters, failovers, now, resume, width);
-        if (whole.lines().mapToInt(line -> rows(line, width)).sum() <= rows) {
-            return whole;
+        String full = of(clusters, failovers, now, resume, width);
+        if (full.lines().mapToInt(line -> rows(line, width)).sum() <= rows) {
+            return full;
         }
         List<String> lines = wrapped(new StatusText(now, resume, true).brief(clusters, failovers), width)
                 .lines()
@@ -122,12 +122,13 @@ public final class StatusText {
     }
 
     private List<String> brief(List<ClusterReading> clusters, List<String> failovers) {
-        clusters.forEach(cluster -> cluster.silence().ifPresent(silence -> lines.add(silent(cluster, silence))));
+        clusters.forEach(
+                cluster -> cluster.silence().ifPresent(silence -> lines.add(unreachableLine(cluster, silence))));
         ReleaseOverview.of(clusters, now).stream()
                 .sorted(Comparator.comparing(release -> release.waiting().reason()))
                 .forEach(release -> {
                     long done = release.count(Stage.NEW) + release.count(Stage.OLD);
-                    lines.add(release.key().words() + "  " + ImageNames.change(release.from(), release.to()) + "  "
+                    lines.add(release.key().describe() + "  " + ImageNames.change(release.from(), release.to()) + "  "
                             + done + "/" + release.clusters().size() + " clusters");
                     lines.add("  " + timed(release.waiting()));
                 });
@@ -145,7 +146,8 @@ public final class StatusText {
         }
         table(idle, "");
         lines.addAll(failovers);
-        clusters.forEach(cluster -> cluster.silence().ifPresent(silence -> lines.add(silent(cluster, silence))));
+        clusters.forEach(
+                cluster -> cluster.silence().ifPresent(silence -> lines.add(unreachableLine(cluster, silence))));
         lines.addAll(LeftOut.of(clusters));
         return lines.isEmpty() ? List.of("nothing is under way") : lines;
     }
@@ -162,14 +164,16 @@ public final class StatusText {
                 String.join(", ", PodImages.of(WorkloadFields.template(app.stable()))));
     }
 
-    private String silent(ClusterReading cluster, Silence silence) {
-        String since = passed(silence.known(now), " for ");
+    private String unreachableLine(ClusterReading cluster, Silence silence) {
+        String since = elapsed(silence.known(now), " for ");
         return cluster.cluster()
-                + (silence.why().isEmpty() ? ": no answer" + since : ": not reachable" + since + ": " + silence.why());
+                + (silence.reason().isEmpty()
+                        ? ": no answer" + since
+                        : ": not reachable" + since + ": " + silence.reason());
     }
 
     private void release(ReleaseOverview release) {
-        lines.add(release.key().words() + "  " + ImageNames.change(release.from(), release.to()));
+        lines.add(release.key().describe() + "  " + ImageNames.change(release.from(), release.to()));
         Waiting waiting = release.waiting();
         lines.add("  " + timed(waiting));
         if (waiting.reason() == Waiting.Reason.DRIVER) {
@@ -177,7 +181,7 @@ public final class StatusText {
         }
         lines.add("  release " + release.release()
                 + release.origin()
-                        .map(origin -> ", begun " + passed(Optional.of(origin.since()), "") + " ago"
+                        .map(origin -> ", begun " + elapsed(Optional.of(origin.since()), "") + " ago"
                                 + (origin.by().isEmpty() ? "" : " by " + origin.by()))
                         .orElse("")
                 + (waiting.reason() == Waiting.Reason.DRIVER ? "" : ", driven by " + driver(release.driver())));
@@ -195,7 +199,7 @@ public final class StatusText {
     private String driver(Driver driver) {
         return driver.process()
                 + (driver.state(now) == Driver.State.QUIET
-                        ? ", no sign of life" + passed(driver.lastSign(), " for ")
+                        ? ", no sign of life" + elapsed(driver.lastRenewal(), " for ")
                         : "");
     }
 
@@ -218,35 +222,35 @@ public final class StatusText {
                 .toList();
         return names.isEmpty()
                 ? ""
-                : title + (names.size() <= NAMED ? String.join(", ", names) : names.size() + " clusters");
+                : title + (names.size() <= MAX_LISTED_CLUSTERS ? String.join(", ", names) : names.size() + " clusters");
     }
 
     /** Groups pods that fail for the same reason into one line. */
     private void failing(ClusterProgress cluster) {
         Map<String, List<FailingPod>> alike = new LinkedHashMap<>();
-        cluster.failing().forEach(pod -> alike.computeIfAbsent(pod.fresh() + pod.why(), none -> new ArrayList<>())
+        cluster.failing().forEach(pod -> alike.computeIfAbsent(pod.isNew() + pod.reason(), none -> new ArrayList<>())
                 .add(pod));
         alike.values().forEach(pods -> {
             FailingPod first = pods.get(0);
             String more = pods.size() == 1 ? "" : " and " + (pods.size() - 1) + " more";
-            lines.add("  " + cluster.cluster() + ": " + (first.fresh() ? "new" : "old") + " pod " + first.pod() + more
-                    + ": " + first.why());
+            lines.add("  " + cluster.cluster() + ": " + (first.isNew() ? "new" : "old") + " pod " + first.pod() + more
+                    + ": " + first.reason());
         });
     }
 
-    /** @param told the wait reason of the whole release, which is not repeated */
-    private List<String> row(ClusterProgress cluster, Waiting told) {
+    /** @param reported the wait reason of the whole release, which is not repeated */
+    private List<String> row(ClusterProgress cluster, Waiting reported) {
         String batch = cluster.batch() == 0
                 ? "-"
                 : "batch " + cluster.batch() + (cluster.batches() == 0 ? "" : "/" + cluster.batches());
         return List.of(
                 cluster.cluster(),
                 batch,
-                "new " + pods(cluster.fresh()),
-                "old " + pods(cluster.old()),
+                "new " + pods(cluster.newPods()),
+                "old " + pods(cluster.oldPods()),
                 cluster.waiting()
                         .filter(waits -> waits.reason() != Waiting.Reason.CHECK_TO_COME)
-                        .filter(waits -> !told.detail().equals(waits.text()))
+                        .filter(waits -> !reported.detail().equals(waits.text()))
                         .map(this::timed)
                         .orElse(""));
     }
@@ -261,12 +265,12 @@ public final class StatusText {
      */
     private String timed(Waiting waiting) {
         return waiting.since()
-                        .map(at -> "since " + CLOCK.format(at) + passed(waiting.since(), " (") + "): ")
+                        .map(at -> "since " + CLOCK.format(at) + elapsed(waiting.since(), " (") + "): ")
                         .orElse("")
                 + waiting.text();
     }
 
-    private String passed(Optional<Instant> since, String before) {
+    private String elapsed(Optional<Instant> since, String before) {
         return since.map(at -> before + (timed ? Durations.rough(Duration.between(at, now)) : ""))
                 .orElse("");
     }

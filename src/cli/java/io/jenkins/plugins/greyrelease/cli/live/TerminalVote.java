@@ -21,13 +21,13 @@ final class TerminalVote {
     private final Release release;
     private final Scheduler scheduler;
     private final String person;
-    private final Approval asked;
+    private final Approval approval;
 
-    private TerminalVote(Release release, Scheduler scheduler, String person, Approval asked) {
+    private TerminalVote(Release release, Scheduler scheduler, String person, Approval approval) {
         this.release = release;
         this.scheduler = scheduler;
         this.person = person;
-        this.asked = asked;
+        this.approval = approval;
     }
 
     /**
@@ -37,18 +37,18 @@ final class TerminalVote {
      */
     static TerminalVote ask(Release release, Map<String, String> environment, String person, Scheduler scheduler) {
         VoteSubject batch = ApprovalNotes.ballot(EnclosingBatch.of(environment));
-        Approval asked = ApprovalRun.begin(
+        Approval approval = ApprovalRun.create(
                 "terminal",
                 ManualApprovalArgs.from(Map.of("message", "Go on?", "approvers", List.of(person))),
                 batch,
                 scheduler.now());
-        release.approval(ApprovalNotes.note(asked, List.of()));
-        return new TerminalVote(release, scheduler, person, asked);
+        release.approval(ApprovalNotes.note(approval, List.of()));
+        return new TerminalVote(release, scheduler, person, approval);
     }
 
     void answered(boolean yes) {
-        Approval ended = asked.vote(
-                new Vote(person, yes, scheduler.now(), "", "terminal", asked.ballot()), AnyoneMayApprove.MAY);
+        Approval ended = approval.vote(
+                new Vote(person, yes, scheduler.now(), "", "terminal", approval.ballot()), AnyoneMayApprove.MAY);
         release.approval(ApprovalNotes.note(ended, ended.notes()));
     }
 }

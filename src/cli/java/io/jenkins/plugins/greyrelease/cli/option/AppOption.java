@@ -9,7 +9,7 @@ import picocli.CommandLine.Spec;
 
 /** The {@code --app} option, which selects the app for a command. */
 public final class AppOption {
-    private static final Pattern FORM =
+    private static final Pattern FORMAT =
             Pattern.compile("(?:([a-z0-9-]{1,63})/)?([a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?)");
 
     @Spec(Spec.Target.MIXEE)
@@ -34,8 +34,8 @@ public final class AppOption {
     }
 
     /** Returns the qualified name, such as {@code shop/cart}. */
-    public String whole() {
-        return key().words();
+    public String qualifiedName() {
+        return key().describe();
     }
 
     public AppKey key() {
@@ -51,7 +51,7 @@ public final class AppOption {
     }
 
     private static AppKey key(CommandSpec spec, String option, String text) {
-        if (!FORM.matcher(text).matches()) {
+        if (!FORMAT.matcher(text).matches()) {
             throw new ParameterException(spec.commandLine(), option + "'" + text + "' is not NAMESPACE/NAME");
         }
         int slash = text.indexOf('/');

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * shell expansion, such as {@code "$HOME/smoke.sh"}, are not checked.
  */
 final class CheckCommand {
-    private static final Set<String> READ_FILES = Set.of("sh", "bash", "dash", "ksh", "zsh", "python3", "python");
+    private static final Set<String> INTERPRETERS = Set.of("sh", "bash", "dash", "ksh", "zsh", "python3", "python");
     private static final Pattern ASSIGNMENT = Pattern.compile("\\s*[A-Za-z_]\\w*=[\\w./:,@%+-]*\\s+");
     private static final Pattern WORD =
             Pattern.compile("[ \\t]*(?:([\\w./+@%:-]+)|'([^']+)'|\"([^\"$`\\\\]+)\")(?=[\\s;&|<>]|$)");
@@ -33,16 +33,17 @@ final class CheckCommand {
         if (first.contains("/")) {
             return problem(Path.of(first), true);
         }
-        if (!known(first)) {
+        if (!commandExists(first)) {
             return Optional.of("there is no command '" + first + "'"
                     + (Files.isRegularFile(Path.of(first)) ? "; the file of that name is ./" + first : ""));
         }
-        boolean script =
-                READ_FILES.contains(first) && words.size() > 1 && !words.get(1).startsWith("-");
-        return script && !known(words.get(1)) ? problem(Path.of(words.get(1)), false) : Optional.empty();
+        boolean script = INTERPRETERS.contains(first)
+                && words.size() > 1
+                && !words.get(1).startsWith("-");
+        return script && !commandExists(words.get(1)) ? problem(Path.of(words.get(1)), false) : Optional.empty();
     }
 
-    private static Optional<String> problem(Path file, boolean runs) {
+    private static Optional<String> problem(Path file, boolean mustBeExecutable) {
         if (!Files.exists(file)) {
             return Optional.of(
                     "there is no file '" + file + "' in " + Path.of("").toAbsolutePath());
@@ -50,7 +51,7 @@ final class CheckCommand {
         if (Files.isDirectory(file)) {
             return Optional.of("'" + file + "' is a folder");
         }
-        return runs && !Files.isExecutable(file)
+        return mustBeExecutable && !Files.isExecutable(file)
                 ? Optional.of("'" + file + "' cannot be executed; chmod +x " + ResumeHint.quoted(file.toString()))
                 : Optional.empty();
     }
@@ -75,7 +76,7 @@ final class CheckCommand {
     }
 
     /** Whether the name is a program on the path or a shell builtin. */
-    private static boolean known(String name) throws IOException, InterruptedException {
+    private static boolean commandExists(String name) throws IOException, InterruptedException {
         Process process = new ProcessBuilder("sh", "-c", "command -v -- \"$1\"", "sh", name)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .redirectError(ProcessBuilder.Redirect.DISCARD)

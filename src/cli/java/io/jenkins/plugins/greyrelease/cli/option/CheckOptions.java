@@ -43,23 +43,23 @@ public final class CheckOptions {
     /**
      * Validates the options before anything is changed.
      *
-     * @param attended whether the terminal is interactive
+     * @param interactive whether the terminal is interactive
      */
-    public void verify(boolean attended) throws IOException {
+    public void verify(boolean interactive) throws IOException {
         if (check != null && noCheck) {
             throw new ParameterException(spec.commandLine(), "--check and --no-check do not go together");
         }
         if (check != null) {
-            commandIsThere(spec, "--check", check);
+            requireCommandExists(spec, "--check", check);
         }
-        if (ask && !yes && !attended) {
+        if (ask && !yes && !interactive) {
             throw new ParameterException(
                     spec.commandLine(), "--ask: there is no terminal to ask at; run it in one, or give --yes");
         }
     }
 
     /** Rejects a command that definitely does not exist. */
-    static void commandIsThere(CommandSpec spec, String option, String command) throws IOException {
+    static void requireCommandExists(CommandSpec spec, String option, String command) throws IOException {
         try {
             Optional<String> problem = CheckCommand.problem(command);
             if (problem.isPresent()) {
@@ -72,7 +72,7 @@ public final class CheckOptions {
     }
 
     /** Whether the user chose a check, including {@code --no-check}. */
-    public boolean said() {
+    public boolean isSpecified() {
         return check != null || noCheck || ask;
     }
 

@@ -8,13 +8,13 @@ import java.nio.charset.StandardCharsets;
 /** Detects whether the terminal is interactive, and its size. */
 public final class Consoles {
     /** A narrower width would fit hardly one word per line. */
-    private static final int NARROWEST = 20;
+    private static final int MIN_WIDTH = 20;
 
-    private static final int USUAL = 80;
+    private static final int DEFAULT_WIDTH = 80;
     /** The minimum width that picocli accepts. */
-    private static final int LEAST_FOR_HELP = 55;
+    private static final int MIN_HELP_WIDTH = 55;
 
-    private static final int MOST_FOR_HELP = 100;
+    private static final int MAX_HELP_WIDTH = 100;
 
     private Consoles() {}
 
@@ -26,29 +26,31 @@ public final class Consoles {
 
     /** Returns the current output size. {@code $COLUMNS} overrides the width, even without a terminal. */
     public static Size size() {
-        Size terminal = attended() ? asked() : Size.UNLIMITED;
+        Size terminal = isInteractive() ? querySize() : Size.UNLIMITED;
         String columns = System.getenv().getOrDefault("COLUMNS", "");
         int width = columns.matches("[1-9]\\d{1,4}") ? Integer.parseInt(columns) : terminal.columns();
-        return new Size(terminal.rows(), Math.max(NARROWEST, width));
+        return new Size(terminal.rows(), Math.max(MIN_WIDTH, width));
     }
 
     /** Returns the terminal width for help text, capped to keep lines readable. */
     public static int helpWidth() {
         int columns = size().columns();
-        return columns == Size.UNLIMITED.columns() ? USUAL : Math.max(LEAST_FOR_HELP, Math.min(columns, MOST_FOR_HELP));
+        return columns == Size.UNLIMITED.columns()
+                ? DEFAULT_WIDTH
+                : Math.max(MIN_HELP_WIDTH, Math.min(columns, MAX_HELP_WIDTH));
     }
 
-    private static Size asked() {
+    private static Size querySize() {
         try {
             Process stty = new ProcessBuilder("stty", "size")
                     .redirectInput(ProcessBuilder.Redirect.INHERIT)
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();
-            String[] said = new String(stty.getInputStream().readAllBytes(), StandardCharsets.US_ASCII)
+            String[] output = new String(stty.getInputStream().readAllBytes(), StandardCharsets.US_ASCII)
                     .strip()
                     .split(" ");
-            boolean known = said.length == 2 && !said[0].equals("0") && !said[1].equals("0");
-            return known ? new Size(Integer.parseInt(said[0]), Integer.parseInt(said[1])) : Size.UNLIMITED;
+            boolean known = output.length == 2 && !output[0].equals("0") && !output[1].equals("0");
+            return known ? new Size(Integer.parseInt(output[0]), Integer.parseInt(output[1])) : Size.UNLIMITED;
         } catch (IOException e) {
             // stty is unavailable, as on Windows, so do not wrap lines.
             return Size.UNLIMITED;
@@ -59,7 +61,7 @@ public final class Consoles {
      * Whether both input and output are attached to a terminal. Java 22 to 24 return a console even without a terminal.
      * The method that detects this is missing in Java 17, so it is called by reflection.
      */
-    public static boolean attended() {
+    public static boolean isInteractive() {
         Console console = System.console();
         if (console == null) {
             return false;

@@ -18,9 +18,9 @@ record CredentialsFolder(Optional<Path> path) {
         return login(id, "");
     }
 
-    /** @param whose a suffix for error messages, such as {@code of registry gd9}; may be empty */
-    ServiceLogin login(String id, String whose) {
-        String text = text(id, whose);
+    /** @param ownerSuffix a suffix for error messages, such as {@code of registry gd9}; may be empty */
+    ServiceLogin login(String id, String ownerSuffix) {
+        String text = text(id, ownerSuffix);
         int colon = text.indexOf(':');
         return colon < 0
                 ? new ServiceLogin.Bearer(text)
@@ -32,9 +32,9 @@ record CredentialsFolder(Optional<Path> path) {
         return text(id, "");
     }
 
-    private String text(String id, String whose) {
+    private String text(String id, String ownerSuffix) {
         Path file = path.orElseThrow(() -> new AdvisedException(
-                        "the credentials '" + id + "'" + whose + " are needed",
+                        "the credentials '" + id + "'" + ownerSuffix + " are needed",
                         "name the folder that has them: --credentials"))
                 .resolve(id);
         try {

@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
  * state and release its Leases. A second Ctrl-C has no effect; SIGKILL ends the process immediately.
  */
 public final class CtrlC implements AutoCloseable {
-    private static final long SECONDS = 15;
+    private static final long GRACE_PERIOD_SECONDS = 15;
 
     private final CountDownLatch done = new CountDownLatch(1);
     private final Thread hook;
@@ -20,7 +20,7 @@ public final class CtrlC implements AutoCloseable {
                 () -> {
                     command.interrupt();
                     try {
-                        done.await(SECONDS, TimeUnit.SECONDS);
+                        done.await(GRACE_PERIOD_SECONDS, TimeUnit.SECONDS);
                     } catch (InterruptedException e) {
                         Thread.currentThread().interrupt();
                     }

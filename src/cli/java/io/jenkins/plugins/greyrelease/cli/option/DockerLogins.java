@@ -83,11 +83,12 @@ record DockerLogins(Path file) {
                     entry.path("username").asText(), entry.path("password").asText());
         }
         try {
-            String both =
+            String userAndPassword =
                     new String(Base64.getDecoder().decode(entry.path("auth").asText()), StandardCharsets.UTF_8);
-            int colon = both.indexOf(':');
+            int colon = userAndPassword.indexOf(':');
             if (colon > 0) {
-                return new ServiceLogin.Basic(both.substring(0, colon), both.substring(colon + 1));
+                return new ServiceLogin.Basic(
+                        userAndPassword.substring(0, colon), userAndPassword.substring(colon + 1));
             }
         } catch (IllegalArgumentException e) {
             throw new IllegalStateException(unusable(host), e);

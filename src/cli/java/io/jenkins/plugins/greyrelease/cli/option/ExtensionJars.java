@@ -32,22 +32,22 @@ public final class ExtensionJars {
 
     /** Returns the built-in extensions and those from the jars. */
     static Extensions of(Map<String, String> environment) {
-        String folder = environment.getOrDefault(FOLDER, "");
-        if (folder.isBlank()) {
+        String directory = environment.getOrDefault(FOLDER, "");
+        if (directory.isBlank()) {
             return Extensions.INCLUDED;
         }
         List<URL> jars = new ArrayList<>();
-        Path path = Path.of(folder);
+        Path path = Path.of(directory);
         if (!Files.isDirectory(path)) {
             throw new UncheckedIOException(
-                    new NotDirectoryException("$" + FOLDER + " is " + folder + ", which is no folder"));
+                    new NotDirectoryException("$" + FOLDER + " is " + directory + ", which is no folder"));
         }
         try (DirectoryStream<Path> found = Files.newDirectoryStream(path, "*.jar")) {
             for (Path jar : found) {
                 jars.add(jar.toUri().toURL());
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("reading $" + FOLDER + ", which is " + folder, e);
+            throw new UncheckedIOException("reading $" + FOLDER + ", which is " + directory, e);
         }
         // The loader is never closed, because classes are loaded on first use.
         return new ServiceFiles(new URLClassLoader(jars.toArray(URL[]::new), Extensions.class.getClassLoader()));

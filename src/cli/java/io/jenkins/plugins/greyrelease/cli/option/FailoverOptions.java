@@ -59,14 +59,14 @@ public final class FailoverOptions {
     }
 
     /** Whether to skip the fleet's confirmation prompt. */
-    public boolean begin() {
+    public boolean skipsConfirmation() {
         return begin;
     }
 
     /** @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException listing every invalid argument */
     public ClusterFailoverArgs args() throws IOException {
         if (traffic != null) {
-            CheckOptions.commandIsThere(spec, "--traffic", traffic);
+            CheckOptions.requireCommandExists(spec, "--traffic", traffic);
         }
         Map<String, Object> given = options.given();
         given.put(ClusterFailoverArgs.DRY_RUN.name(), plan);

@@ -20,12 +20,13 @@ import picocli.CommandLine.Spec;
 /** The options for running a Jenkinsfile against real clusters. */
 public final class FileOptions {
     /** Variables that only Jenkins can supply. Invented values would end up in image tags and records. */
-    private static final List<String> OF_A_BUILD = List.of(
+    private static final List<String> BUILD_VARIABLES = List.of(
             "BUILD_NUMBER", "BUILD_ID", "BUILD_TAG", "BUILD_URL", "JOB_URL", "JENKINS_URL", "BUILD_DISPLAY_NAME");
 
-    private static final List<String> OWN = List.of("--directory", "--param", "--env", "--library", "--skip");
+    private static final List<String> JENKINSFILE_OPTIONS =
+            List.of("--directory", "--param", "--env", "--library", "--skip");
 
-    private static final List<String> ANYWAY = List.of("--report", "--yes", "--begin", "--debug");
+    private static final List<String> COMMON_OPTIONS = List.of("--report", "--yes", "--begin", "--debug");
 
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
@@ -72,7 +73,7 @@ public final class FileOptions {
     public void verify() {
         List<String> wrong = spec.commandLine().getParseResult().matchedOptions().stream()
                 .map(option -> option.longestName())
-                .filter(option -> given() ? !goesWithFile(option) : OWN.contains(option))
+                .filter(option -> given() ? !isAllowedWithFile(option) : JENKINSFILE_OPTIONS.contains(option))
                 .toList();
         if (!wrong.isEmpty()) {
             throw new ParameterException(
@@ -84,8 +85,10 @@ public final class FileOptions {
         }
     }
 
-    private static boolean goesWithFile(String option) {
-        return OWN.contains(option) || ANYWAY.contains(option) || ResumeHint.WHERE.contains(option);
+    private static boolean isAllowedWithFile(String option) {
+        return JENKINSFILE_OPTIONS.contains(option)
+                || COMMON_OPTIONS.contains(option)
+                || ResumeHint.CLUSTER_OPTIONS.contains(option);
     }
 
     public String name() {
@@ -104,7 +107,7 @@ public final class FileOptions {
     public String text() throws IOException {
         String text = TextFiles.script(jenkinsfile, spec.commandLine().getErr());
         Problems problems = new Problems();
-        OF_A_BUILD.stream()
+        BUILD_VARIABLES.stream()
                 .filter(name -> !environment.containsKey(name)
                         && Pattern.compile("\\b" + name + "\\b").matcher(text).find())
                 .forEach(name -> problems.add(
@@ -128,7 +131,7 @@ public final class FileOptions {
     }
 
     /** Builds the pipeline's environment. A step that cannot be executed fails instead of getting a canned answer. */
-    public PipelineOptions surroundings(Workspace files) throws IOException {
+    public PipelineOptions pipelineOptions(Workspace files) throws IOException {
         PipelineOptions options = PipelineOptions.defaults()
                 .workspace(files)
                 .parameters(parameters)

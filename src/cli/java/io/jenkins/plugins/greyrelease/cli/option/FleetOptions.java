@@ -109,7 +109,7 @@ public final class FleetOptions {
     }
 
     /** Whether the most recently read fleet requires confirmation before a release. */
-    public boolean confirms() {
+    public boolean requiresConfirmation() {
         return confirm;
     }
 
@@ -119,23 +119,23 @@ public final class FleetOptions {
     }
 
     /** Returns these options as arguments for another command, without {@code --clusters}. */
-    public List<String> words() {
-        List<String> words = new ArrayList<>();
-        add(words, "--fleet", fleet);
-        add(words, "--context", contexts.isEmpty() ? null : String.join(",", contexts));
-        add(words, "--kubeconfig", kubeconfig);
-        add(words, "--credentials", credentials);
-        return words;
+    public List<String> toArguments() {
+        List<String> arguments = new ArrayList<>();
+        add(arguments, "--fleet", fleet);
+        add(arguments, "--context", contexts.isEmpty() ? null : String.join(",", contexts));
+        add(arguments, "--kubeconfig", kubeconfig);
+        add(arguments, "--credentials", credentials);
+        return arguments;
     }
 
-    private static void add(List<String> words, String option, Object value) {
+    private static void add(List<String> arguments, String option, Object value) {
         if (value != null) {
-            words.addAll(List.of(option, value.toString()));
+            arguments.addAll(List.of(option, value.toString()));
         }
     }
 
     /** Whether clusters were selected individually, so that others may exist. */
-    public boolean chooses() {
+    public boolean selectsClusters() {
         return !clusters.isEmpty() || !contexts.isEmpty();
     }
 
@@ -175,7 +175,8 @@ public final class FleetOptions {
     /** The fleet with all its clusters. Does not read any kubeconfig or credentials. */
     public FleetSpec wholeFleet() throws IOException {
         if (fleet == null && contexts.isEmpty()) {
-            fleet = usual(System.getenv("GREY_FLEET"), Path.of("fleet.yaml")).orElse(null);
+            fleet = defaultFleetFile(System.getenv("GREY_FLEET"), Path.of("fleet.yaml"))
+                    .orElse(null);
         }
         if (fleet == null == contexts.isEmpty()) {
             throw new ParameterException(
@@ -194,11 +195,11 @@ public final class FleetOptions {
      * Returns the default fleet file.
      *
      * @param named the value of {@code GREY_FLEET}, or null
-     * @param here the file in the working directory, which need not exist
+     * @param localFile the file in the working directory, which need not exist
      */
-    static Optional<Path> usual(String named, Path here) {
+    static Optional<Path> defaultFleetFile(String named, Path localFile) {
         return named == null || named.isBlank()
-                ? Optional.of(here).filter(Files::isRegularFile)
+                ? Optional.of(localFile).filter(Files::isRegularFile)
                 : Optional.of(Path.of(named));
     }
 
@@ -275,15 +276,15 @@ public final class FleetOptions {
         List<ClusterSpec> specs = new ArrayList<>();
         List<String> names = new ArrayList<>();
         for (String term : contexts) {
-            int sign = term.indexOf('=');
-            String name = sign < 0 ? term : term.substring(0, sign);
+            int separator = term.indexOf('=');
+            String name = separator < 0 ? term : term.substring(0, separator);
             if (!FleetReader.isName(name)) {
                 problems.bad("--context", term, "'" + name + "' is no name for a cluster; give it one: NAME=CONTEXT");
             } else if (names.stream().anyMatch(name::equalsIgnoreCase)) {
                 problems.bad("--context", term, "there are two clusters of this name; give one another: NAME=CONTEXT");
             }
             names.add(name);
-            Access access = new Access.Kubeconfig(term.substring(sign + 1), Optional.empty());
+            Access access = new Access.Kubeconfig(term.substring(separator + 1), Optional.empty());
             specs.add(new ClusterSpec(name, "", new TreeMap<>(), List.of(), Optional.of(access), Simulate.DEFAULT));
         }
         problems.throwIfAny("clusters");
@@ -324,8 +325,9 @@ public final class FleetOptions {
                             server.url(), server.caCertificate(), certificates, blocks(text, "[A-Z ]*PRIVATE KEY"));
         }
 
-        private static String blocks(String pem, String what) {
-            return Pattern.compile("-----BEGIN " + what + "-----.*?-----END " + what + "-----", Pattern.DOTALL)
+        private static String blocks(String pem, String typePattern) {
+            return Pattern.compile(
+                            "-----BEGIN " + typePattern + "-----.*?-----END " + typePattern + "-----", Pattern.DOTALL)
                     .matcher(pem)
                     .results()
                     .map(MatchResult::group)

@@ -33,7 +33,7 @@ public final class GateOptions {
         options.addTo(command);
     }
 
-    public Instant begin() {
+    public Instant startTime() {
         try {
             return OffsetDateTime.parse(replay).toInstant();
         } catch (DateTimeParseException e) {

@@ -25,7 +25,7 @@ public final class KnownNames {
     public static final class Clusters implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {
-            return plain(clusters(usualFleet()).stream()).iterator();
+            return plain(clusters(defaultFleet()).stream()).iterator();
         }
     }
 
@@ -33,7 +33,7 @@ public final class KnownNames {
     public static final class Registries implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {
-            return plain(fleet(usualFleet()).stream()
+            return plain(fleet(defaultFleet()).stream()
                             .flatMap(fleet -> fleet.registries().stream())
                             .map(FleetSpec.RegistrySpec::name))
                     .iterator();
@@ -81,8 +81,8 @@ public final class KnownNames {
         return names.filter(name -> PLAIN.matcher(name).matches());
     }
 
-    private static Optional<Path> usualFleet() {
-        return FleetOptions.usual(System.getenv("GREY_FLEET"), Path.of("fleet.yaml"));
+    private static Optional<Path> defaultFleet() {
+        return FleetOptions.defaultFleetFile(System.getenv("GREY_FLEET"), Path.of("fleet.yaml"));
     }
 
     private static Optional<FleetSpec> fleet(Optional<Path> file) {

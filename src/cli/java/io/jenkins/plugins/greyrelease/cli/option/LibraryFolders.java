@@ -18,16 +18,16 @@ public final class LibraryFolders {
      * @throws NotDirectoryException if a path is not a directory
      */
     public static Map<String, Path> of(List<String> libraries) throws IOException {
-        Map<String, Path> folders = new LinkedHashMap<>();
+        Map<String, Path> directories = new LinkedHashMap<>();
         for (String each : libraries) {
             int equals = each.indexOf('=');
-            Path folder = Path.of(each.substring(equals + 1));
-            if (!Files.isDirectory(folder)) {
-                throw new NotDirectoryException(folder + ": is no directory with a shared library");
+            Path directory = Path.of(each.substring(equals + 1));
+            if (!Files.isDirectory(directory)) {
+                throw new NotDirectoryException(directory + ": is no directory with a shared library");
             }
-            Path name = folder.toAbsolutePath().normalize().getFileName();
-            folders.put(equals > 0 ? each.substring(0, equals) : String.valueOf(name), folder);
+            Path name = directory.toAbsolutePath().normalize().getFileName();
+            directories.put(equals > 0 ? each.substring(0, equals) : String.valueOf(name), directory);
         }
-        return folders;
+        return directories;
     }
 }

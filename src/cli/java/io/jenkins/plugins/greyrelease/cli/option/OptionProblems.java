@@ -11,12 +11,12 @@ public final class OptionProblems {
     private OptionProblems() {}
 
     /** Describes the errors in terms of this command's options. */
-    public static String words(BadArgumentsException wrong, CommandSpec command) {
+    public static String describe(BadArgumentsException error, CommandSpec command) {
         List<String> problems =
-                wrong.details().stream().map(each -> inOptions(each, command)).toList();
-        if (problems.equals(wrong.problems())) {
+                error.details().stream().map(each -> inOptions(each, command)).toList();
+        if (problems.equals(error.problems())) {
             // The errors do not concern options; they may come from a fleet file, for example.
-            return wrong.getMessage();
+            return error.getMessage();
         }
         return problems.size() == 1
                 ? problems.get(0)

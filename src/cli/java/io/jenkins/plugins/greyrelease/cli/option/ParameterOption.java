@@ -58,7 +58,9 @@ final class ParameterOption {
         for (String other : step.names()) {
             help = help.replace("'" + other + "'", name(other));
         }
-        boolean says = !parameter.isRequired() && !parameter.otherwise().isEmpty() && parameter.type() != Type.BOOLEAN;
-        return (says ? help + " Default: " + parameter.otherwise() + "." : help).replace("%", "%%");
+        boolean showsDefault = !parameter.isRequired()
+                && !parameter.defaultDescription().isEmpty()
+                && parameter.type() != Type.BOOLEAN;
+        return (showsDefault ? help + " Default: " + parameter.defaultDescription() + "." : help).replace("%", "%%");
     }
 }

@@ -16,7 +16,7 @@ public final class PlainOutput extends PrintWriter {
     }
 
     /** Writes a terminal control sequence, such as a cursor movement, without sanitizing it. */
-    public static void steer(PrintWriter out, String sequence) {
+    public static void writeControlSequence(PrintWriter out, String sequence) {
         if (out instanceof PlainOutput plain) {
             plain.flush();
             plain.terminal.print(sequence);

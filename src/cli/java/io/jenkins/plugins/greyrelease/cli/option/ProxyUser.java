@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  */
 public final class ProxyUser extends Authenticator {
     private static final List<String> VARIABLES = List.of("HTTPS_PROXY", "https_proxy", "HTTP_PROXY", "http_proxy");
-    private static final Pattern ADDRESS = Pattern.compile("(?:\\w+://)?([^:/]+):(.*)@([^@:/]+)(?::(\\d{1,5}))?/?");
+    private static final Pattern PROXY_URL = Pattern.compile("(?:\\w+://)?([^:/]+):(.*)@([^@:/]+)(?::(\\d{1,5}))?/?");
     private static final String SCHEMES = "jdk.http.auth.tunneling.disabledSchemes";
 
     private final Map<String, String> environment;
@@ -46,11 +46,11 @@ public final class ProxyUser extends Authenticator {
                 : null;
     }
 
-    private Optional<PasswordAuthentication> find(Predicate<Matcher> wanted) {
+    private Optional<PasswordAuthentication> find(Predicate<Matcher> filter) {
         return VARIABLES.stream()
-                .map(name -> ADDRESS.matcher(environment.getOrDefault(name, "")))
+                .map(name -> PROXY_URL.matcher(environment.getOrDefault(name, "")))
                 .filter(Matcher::matches)
-                .filter(wanted)
+                .filter(filter)
                 .findFirst()
                 .map(proxy -> new PasswordAuthentication(
                         decoded(proxy.group(1)), decoded(proxy.group(2)).toCharArray()));

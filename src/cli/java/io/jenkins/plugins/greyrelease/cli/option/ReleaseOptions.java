@@ -22,7 +22,7 @@ import picocli.CommandLine.Spec;
  */
 public final class ReleaseOptions {
     /** Parameters that {@link AppOption}, {@link FleetOptions} and {@code grey run} itself provide. */
-    private static final Set<String> ELSEWHERE = Set.of("app", "namespace", "clusters", "plan");
+    private static final Set<String> PROVIDED_ELSEWHERE = Set.of("app", "namespace", "clusters", "plan");
 
     private static final String NEWEST = "";
 
@@ -54,7 +54,7 @@ public final class ReleaseOptions {
         spec = command;
         for (StepSpec step : List.of(StepCatalog.CANARY_BATCH, CanaryBatchArgs.BLUE_GREEN)) {
             step.parameters().stream()
-                    .filter(parameter -> !ELSEWHERE.contains(parameter.name()))
+                    .filter(parameter -> !PROVIDED_ELSEWHERE.contains(parameter.name()))
                     .filter(parameter -> !options.containsKey(parameter.name()))
                     .forEach(parameter -> options.put(parameter.name(), ParameterOption.of(parameter, step)));
         }
@@ -86,14 +86,14 @@ public final class ReleaseOptions {
 
     /** Returns the step that performs the release. */
     public StepSpec step() {
-        boolean back = earlier != null;
-        if (back && Stream.of("image", "manifest", "config", "patch").anyMatch(name -> given(name) != null)) {
+        boolean rollsBack = earlier != null;
+        if (rollsBack && Stream.of("image", "manifest", "config", "patch").anyMatch(name -> given(name) != null)) {
             throw new ParameterException(
                     spec.commandLine(), "--earlier does not go together with --image, --manifest, --config or --patch");
         }
         StepSpec chosen =
-                back ? StepCatalog.ROLLBACK : blueGreen ? CanaryBatchArgs.BLUE_GREEN : StepCatalog.CANARY_BATCH;
-        if (blueGreen && (back || given("batches") != null)) {
+                rollsBack ? StepCatalog.ROLLBACK : blueGreen ? CanaryBatchArgs.BLUE_GREEN : StepCatalog.CANARY_BATCH;
+        if (blueGreen && (rollsBack || given("batches") != null)) {
             throw new ParameterException(
                     spec.commandLine(),
                     "--blue-green has one batch; it does not go together with --batches or --earlier");

@@ -9,16 +9,19 @@ import picocli.CommandLine.Model.OptionSpec;
 /** Builds the follow-up command lines that are suggested to the user. */
 public final class ResumeHint {
     /** The options that select clusters. */
-    static final List<String> WHERE = List.of("--fleet", "--context", "--kubeconfig", "--credentials", "--clusters");
+    static final List<String> CLUSTER_OPTIONS =
+            List.of("--fleet", "--context", "--kubeconfig", "--credentials", "--clusters");
 
-    private static final List<String> FLEET =
-            WHERE.stream().filter(option -> !option.equals("--clusters")).toList();
+    private static final List<String> FLEET = CLUSTER_OPTIONS.stream()
+            .filter(option -> !option.equals("--clusters"))
+            .toList();
 
-    private static final List<String> KEPT = Stream.concat(WHERE.stream(), Stream.of("--check", "--ask", "--yes"))
+    private static final List<String> KEPT = Stream.concat(
+                    CLUSTER_OPTIONS.stream(), Stream.of("--check", "--ask", "--yes"))
             .toList();
 
     /** The commands that override the release plan. */
-    private static final List<String> ORDERS = List.of("promote", "rollback", "abort");
+    private static final List<String> OVERRIDING_COMMANDS = List.of("promote", "rollback", "abort");
 
     private ResumeHint() {}
 
@@ -26,15 +29,15 @@ public final class ResumeHint {
      * Returns the command line that continues this command, with the same clusters and check. A promote, rollback or
      * abort is repeated; any other command continues with {@code grey resume}.
      */
-    public static String goOn(CommandSpec spec, String app) {
-        if (ORDERS.contains(spec.name())) {
-            return String.join(" ", words(spec, spec.name(), app, WHERE));
+    public static String resumeCommand(CommandSpec spec, String app) {
+        if (OVERRIDING_COMMANDS.contains(spec.name())) {
+            return String.join(" ", commandLine(spec, spec.name(), app, CLUSTER_OPTIONS));
         }
-        List<String> words = words(spec, "resume", app, KEPT);
-        if (!words.contains("--check") && !words.contains("--ask")) {
-            words.add("--no-check");
+        List<String> arguments = commandLine(spec, "resume", app, KEPT);
+        if (!arguments.contains("--check") && !arguments.contains("--ask")) {
+            arguments.add("--no-check");
         }
-        return String.join(" ", words);
+        return String.join(" ", arguments);
     }
 
     /**
@@ -44,19 +47,19 @@ public final class ResumeHint {
      * @param clusters distinguishes the release from other releases of the app; empty if there are none
      */
     public static String resumeAlone(CommandSpec spec, String app, List<String> clusters) {
-        return String.join(" ", words(spec, "resume", app, FLEET))
+        return String.join(" ", commandLine(spec, "resume", app, FLEET))
                 + (clusters.isEmpty() ? "" : " --clusters " + quoted(String.join(",", clusters))) + " --ask";
     }
 
     /** Returns the command line that rolls an app back to its previous version in the same clusters. */
     public static String earlier(CommandSpec spec, String app) {
-        return String.join(" ", words(spec, "run", app, WHERE)) + " --earlier";
+        return String.join(" ", commandLine(spec, "run", app, CLUSTER_OPTIONS)) + " --earlier";
     }
 
-    private static List<String> words(CommandSpec spec, String command, String app, List<String> kept) {
-        List<String> words = new ArrayList<>(List.of("grey", command, "--app", app));
-        words.addAll(given(spec, kept));
-        return words;
+    private static List<String> commandLine(CommandSpec spec, String command, String app, List<String> kept) {
+        List<String> arguments = new ArrayList<>(List.of("grey", command, "--app", app));
+        arguments.addAll(given(spec, kept));
+        return arguments;
     }
 
     /** Returns this command's fleet options, for a command that selects its own clusters. */
@@ -65,16 +68,16 @@ public final class ResumeHint {
     }
 
     private static List<String> given(CommandSpec spec, List<String> kept) {
-        List<String> words = new ArrayList<>();
+        List<String> arguments = new ArrayList<>();
         for (OptionSpec option : spec.commandLine().getParseResult().matchedOptions()) {
             if (kept.contains(option.longestName())) {
-                words.add(option.longestName());
+                arguments.add(option.longestName());
                 if (option.arity().max() > 0) {
-                    words.add(quoted(String.join(",", option.originalStringValues())));
+                    arguments.add(quoted(String.join(",", option.originalStringValues())));
                 }
             }
         }
-        return words;
+        return arguments;
     }
 
     /** Quotes the text for a shell if necessary. */

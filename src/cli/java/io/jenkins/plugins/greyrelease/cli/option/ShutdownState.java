@@ -13,20 +13,20 @@ import java.util.concurrent.TimeUnit;
  */
 public final class ShutdownState {
     /** How long a signal may take to reach this process after its effect on a child or on the input was observed. */
-    public static final Duration SIGNAL = Duration.ofSeconds(3);
+    public static final Duration SIGNAL_DELAY = Duration.ofSeconds(3);
 
     /** The exit codes of a shell whose command was ended by SIGHUP, SIGINT or SIGTERM. */
     private static final List<Integer> SIGNALLED = List.of(129, 130, 143);
 
     /** An interrupted program may exit with any code; Python programs exit with 1. */
-    private static final Duration ANY_FAILURE = Duration.ofMillis(500);
+    private static final Duration FAILURE_DELAY = Duration.ofMillis(500);
 
-    private final CountDownLatch said = new CountDownLatch(1);
-    private final Duration patience;
+    private final CountDownLatch started = new CountDownLatch(1);
+    private final Duration defaultTimeout;
 
-    /** @param patience how long {@link #soon} waits; use {@link #SIGNAL} if signals are possible */
-    public ShutdownState(Duration patience) {
-        this.patience = patience;
+    /** @param defaultTimeout how long {@link #awaitStart} waits; use {@link #SIGNAL_DELAY} if signals are possible */
+    public ShutdownState(Duration defaultTimeout) {
+        this.defaultTimeout = defaultTimeout;
     }
 
     /** Whether the exit code indicates termination by a signal. */
@@ -37,27 +37,27 @@ public final class ShutdownState {
     /**
      * Returns how long to wait before trusting an exit code, because Ctrl-C and a hangup reach child processes first.
      */
-    public static Duration after(int code) {
-        return code == 0 ? Duration.ZERO : signalled(code) ? SIGNAL : ANY_FAILURE;
+    public static Duration delayFor(int code) {
+        return code == 0 ? Duration.ZERO : signalled(code) ? SIGNAL_DELAY : FAILURE_DELAY;
     }
 
     /** Marks the shutdown as started. */
-    public void now() {
-        said.countDown();
+    public void start() {
+        started.countDown();
     }
 
     /** Whether the shutdown has started. */
-    public boolean already() {
-        return said.getCount() == 0;
+    public boolean isStarted() {
+        return started.getCount() == 0;
     }
 
     /** Whether the shutdown has started or starts within the default timeout. Blocks for up to that time. */
-    public boolean soon() throws InterruptedException {
-        return soon(patience);
+    public boolean awaitStart() throws InterruptedException {
+        return soon(defaultTimeout);
     }
 
     /** Whether the shutdown has started or starts within the given timeout. */
-    public boolean soon(Duration patient) throws InterruptedException {
-        return said.await(patient.toMillis(), TimeUnit.MILLISECONDS);
+    public boolean soon(Duration timeout) throws InterruptedException {
+        return started.await(timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
 }

@@ -11,10 +11,10 @@ import picocli.CommandLine.Model.OptionSpec;
 public final class TaskOptions {
     private final Map<String, OptionSpec> options = new LinkedHashMap<>();
 
-    /** @param others parameters to exclude, because the command accepts them in another way */
-    public TaskOptions(StepSpec step, Set<String> others) {
+    /** @param excluded parameters to exclude, because the command accepts them in another way */
+    public TaskOptions(StepSpec step, Set<String> excluded) {
         step.parameters().stream()
-                .filter(parameter -> !others.contains(parameter.name()))
+                .filter(parameter -> !excluded.contains(parameter.name()))
                 .forEach(parameter -> options.put(parameter.name(), ParameterOption.of(parameter, step)));
     }
 

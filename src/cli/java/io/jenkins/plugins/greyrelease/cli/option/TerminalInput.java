@@ -12,15 +12,15 @@ import java.io.InterruptedIOException;
  */
 final class TerminalInput extends FilterInputStream {
     /** Terminates this process. */
-    private final Runnable leave;
+    private final Runnable exit;
 
     TerminalInput(InputStream in) {
         this(in, () -> System.exit(ExitCodes.ABORTED));
     }
 
-    TerminalInput(InputStream in, Runnable leave) {
+    TerminalInput(InputStream in, Runnable exit) {
         super(in);
-        this.leave = leave;
+        this.exit = exit;
     }
 
     @Override
@@ -34,22 +34,22 @@ final class TerminalInput extends FilterInputStream {
         try {
             int count = super.read(into, from, length);
             if (count < 0) {
-                leaveIfGone();
+                exitIfTerminalClosed();
             }
             return count;
         } catch (IOException e) {
-            leaveIfGone();
+            exitIfTerminalClosed();
             throw e;
         }
     }
 
-    private void leaveIfGone() throws IOException {
+    private void exitIfTerminalClosed() throws IOException {
         Process test = new ProcessBuilder("test", "-t", "0")
                 .redirectInput(ProcessBuilder.Redirect.INHERIT)
                 .start();
         try {
             if (test.waitFor() != 0) {
-                leave.run();
+                exit.run();
             }
         } catch (InterruptedException e) {
             throw new InterruptedIOException("stopped while looking whether the terminal is there");

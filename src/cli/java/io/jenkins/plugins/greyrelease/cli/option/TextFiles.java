@@ -12,7 +12,7 @@ import java.nio.file.Path;
 /** Reads and validates the files that the user specifies. */
 public final class TextFiles {
     /** A larger file, such as an image or a log, was probably specified by mistake and would not fit into memory. */
-    private static final int BIGGEST = 64 << 20;
+    private static final int MAX_BYTES = 64 << 20;
 
     private TextFiles() {}
 
@@ -25,12 +25,12 @@ public final class TextFiles {
         if (Files.isDirectory(file)) {
             throw new FileSystemException(file + ": is a directory; name a file");
         }
-        if (Files.size(file) > BIGGEST) {
+        if (Files.size(file) > MAX_BYTES) {
             throw new FileSystemException(file + ": has " + (Files.size(file) >> 20) + " MiB; files of at most "
-                    + (BIGGEST >> 20) + " MiB are read");
+                    + (MAX_BYTES >> 20) + " MiB are read");
         }
         try {
-            return TextDecoder.read(file, BIGGEST);
+            return TextDecoder.read(file, MAX_BYTES);
         } catch (TextDecoder.EncodingException e) {
             FileSystemException plain = new FileSystemException(file + ": " + e.getMessage());
             plain.initCause(e);
@@ -80,14 +80,14 @@ public final class TextFiles {
         if (file == null) {
             return;
         }
-        Path folder = file.toAbsolutePath().getParent();
-        if (folder != null && !Files.isDirectory(folder)) {
-            throw new NoSuchFileException(folder.toString());
+        Path directory = file.toAbsolutePath().getParent();
+        if (directory != null && !Files.isDirectory(directory)) {
+            throw new NoSuchFileException(directory.toString());
         }
         if (Files.isDirectory(file)) {
             throw new FileSystemException(file + ": is a directory; name a file");
         }
-        if (!Files.isWritable(Files.exists(file) ? file : folder)) {
+        if (!Files.isWritable(Files.exists(file) ? file : directory)) {
             throw new FileSystemException(file + ": permission denied");
         }
     }

@@ -8,22 +8,22 @@ import java.util.concurrent.TimeUnit;
  * disables that mode while it drains the input.
  */
 final class TypedAhead {
-    private static final String FORGET =
+    private static final String DISCARD_SCRIPT =
             "trap '' INT; was=$(stty -g) && stty -icanon min 0 time 0 && cat >/dev/null; stty \"$was\"";
 
     /** Draining takes milliseconds, but a background process is suspended when it accesses the terminal. */
-    private static final int LONGEST_SECONDS = 2;
+    private static final int TIMEOUT_SECONDS = 2;
 
     private TypedAhead() {}
 
-    static void forget() throws IOException {
-        Process process = new ProcessBuilder("sh", "-c", FORGET)
+    static void discard() throws IOException {
+        Process process = new ProcessBuilder("sh", "-c", DISCARD_SCRIPT)
                 .redirectInput(ProcessBuilder.Redirect.INHERIT)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
         try {
-            if (!process.waitFor(LONGEST_SECONDS, TimeUnit.SECONDS)) {
+            if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 process.destroyForcibly();
             }
         } catch (InterruptedException e) {

@@ -19,7 +19,7 @@ import java.util.function.Function;
  */
 public final class TypedLines {
     private final BufferedReader in;
-    private final Forgetting forgetting;
+    private final Forgetting discarder;
     private final Queue<Asked<?>> waiting = new ArrayDeque<>();
     /** The prompt that is currently shown and waiting for a line. */
     private Asked<?> shown;
@@ -30,10 +30,11 @@ public final class TypedLines {
 
     /** Discards input that was typed but not yet read. */
     interface Forgetting {
-        void forget() throws IOException;
+        void discard() throws IOException;
     }
 
-    private record Asked<T>(Runnable put, Function<String, Optional<T>> read, CompletableFuture<Optional<T>> answer) {
+    private record Asked<T>(
+            Runnable showPrompt, Function<String, Optional<T>> read, CompletableFuture<Optional<T>> answer) {
 
         /** Returns whether the line answers the prompt. A null line means the end of input. */
         boolean take(String line) {
@@ -46,16 +47,16 @@ public final class TypedLines {
         }
     }
 
-    private TypedLines(BufferedReader in, Forgetting forgetting) {
+    private TypedLines(BufferedReader in, Forgetting discarder) {
         this.in = in;
-        this.forgetting = forgetting;
+        this.discarder = discarder;
     }
 
     /** Creates a reader for interactive input, which discards anything typed before a prompt. */
     static TypedLines typed(InputStream in, Forgetting ahead) {
         BufferedReader reader = reader(in);
         return new TypedLines(reader, () -> {
-            ahead.forget();
+            ahead.discard();
             while (reader.ready()) {
                 reader.read();
             }
@@ -66,8 +67,8 @@ public final class TypedLines {
      * Creates a reader for a terminal or for piped input. Piped input is never discarded, and has one line per prompt.
      */
     public static TypedLines of(InputStream in) {
-        return in == System.in && Consoles.attended()
-                ? typed(new TerminalInput(in), TypedAhead::forget)
+        return in == System.in && Consoles.isInteractive()
+                ? typed(new TerminalInput(in), TypedAhead::discard)
                 : new TypedLines(reader(in), () -> {});
     }
 
@@ -78,15 +79,15 @@ public final class TypedLines {
     /**
      * Queues a prompt.
      *
-     * @param put shows the prompt, including on each repetition
+     * @param showPrompt shows the prompt, including on each repetition
      * @param read parses a line, and returns empty if it is not a valid answer
      * @return the answer, or empty at the end of input. The future fails with an {@link IOException} on a read error.
      *     Cancelling it withdraws the prompt
      */
-    public <T> CompletableFuture<Optional<T>> ask(Runnable put, Function<String, Optional<T>> read) {
-        Asked<T> asked = new Asked<>(put, read, new CompletableFuture<>());
+    public <T> CompletableFuture<Optional<T>> ask(Runnable showPrompt, Function<String, Optional<T>> read) {
+        Asked<T> prompt = new Asked<>(showPrompt, read, new CompletableFuture<>());
         synchronized (this) {
-            waiting.add(asked);
+            waiting.add(prompt);
             if (!reading) {
                 reading = true;
                 Thread thread = new Thread(this::read, "grey-release-terminal");
@@ -95,16 +96,16 @@ public final class TypedLines {
             }
             show();
         }
-        asked.answer().whenComplete((answer, failure) -> {
-            if (asked.answer().isCancelled()) {
-                takenBack(asked);
+        prompt.answer().whenComplete((answer, failure) -> {
+            if (prompt.answer().isCancelled()) {
+                withdraw(prompt);
             }
         });
-        return asked.answer();
+        return prompt.answer();
     }
 
-    private synchronized void takenBack(Asked<?> asked) {
-        waiting.remove(asked);
+    private synchronized void withdraw(Asked<?> prompt) {
+        waiting.remove(prompt);
         show();
     }
 
@@ -113,15 +114,15 @@ public final class TypedLines {
         if (listening && waiting.peek() != shown) {
             shown = waiting.peek();
             if (shown != null) {
-                shown.put().run();
+                shown.showPrompt().run();
             }
         }
     }
 
     private void read() {
-        while (asked()) {
+        while (hasPendingPrompt()) {
             try {
-                forgetting.forget();
+                discarder.discard();
                 listen(true);
                 String line = in.readLine();
                 Asked<?> first = listen(false);
@@ -138,20 +139,20 @@ public final class TypedLines {
         }
     }
 
-    private synchronized boolean asked() {
+    private synchronized boolean hasPendingPrompt() {
         reading = !waiting.isEmpty();
         return reading;
     }
 
     /** Returns the prompt that the line applies to, or null if the prompt was withdrawn. */
-    private synchronized Asked<?> listen(boolean now) {
-        listening = now;
+    private synchronized Asked<?> listen(boolean enabled) {
+        listening = enabled;
         shown = null;
         show();
         return waiting.peek();
     }
 
-    private synchronized void answered(Asked<?> asked) {
-        waiting.remove(asked);
+    private synchronized void answered(Asked<?> prompt) {
+        waiting.remove(prompt);
     }
 }

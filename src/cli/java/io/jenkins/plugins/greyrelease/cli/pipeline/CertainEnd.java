@@ -21,17 +21,17 @@ final class CertainEnd {
      * @param status the exit code; empty if the shell uses its own code for a rejected substitution
      * @param why the shell's error message; may be empty
      */
-    record End(OptionalInt status, String why) {}
+    record End(OptionalInt status, String message) {}
 
     private static final Pattern BAD = Pattern.compile("\\$\\{[A-Za-z_]\\w*\\.[^}\\n]*}?");
-    private static final Pattern HERE = Pattern.compile("<<-?\\s*(['\"\\\\]?)(\\w+)");
+    private static final Pattern HERE_DOCUMENT = Pattern.compile("<<-?\\s*(['\"\\\\]?)(\\w+)");
     private static final Pattern PIPE = Pattern.compile("(?<!\\|)\\|(?!\\|)");
     private static final Set<String> OPEN = Set.of("if", "for", "while", "until", "case", "select", "{");
     private static final Set<String> CLOSE = Set.of("fi", "done", "esac", "}");
     private static final Set<String> ENDS = Set.of("exit", "exec", "return");
     private static final Pattern STATUS = Pattern.compile("\\s*(\\d{1,3})\\s*($|[;\\n#])");
     /** Words after which another command starts. */
-    private static final Set<String> BETWEEN = Set.of("&&", "||", "{", "then", "else", "do", "!");
+    private static final Set<String> COMMAND_SEPARATORS = Set.of("&&", "||", "{", "then", "else", "do", "!");
 
     private static final Set<String> TESTS = Set.of("[", "[[", "test", "grep", "!");
 
@@ -42,9 +42,9 @@ final class CertainEnd {
     private final StringBuilder word = new StringBuilder();
     private int blocks;
     private boolean quoted;
-    private boolean begins = true;
+    private boolean atCommandStart = true;
     private boolean tested;
-    private boolean unsure;
+    private boolean conditional;
     private boolean ended;
     /** Whether the current word is an {@code exit} that the shell may or may not reach. */
     private boolean mayHaveEnded;
@@ -66,9 +66,9 @@ final class CertainEnd {
     private Optional<End> search() {
         for (int i = 0; i < script.length(); i++) {
             char c = script.charAt(i);
-            Optional<End> refusal = c == '$' && isReached() ? refusal(i) : Optional.empty();
-            if (refusal.isPresent()) {
-                return refusal;
+            Optional<End> badSubstitution = c == '$' && isReached() ? badSubstitution(i) : Optional.empty();
+            if (badSubstitution.isPresent()) {
+                return badSubstitution;
             }
             if (c == '\\') {
                 i++;
@@ -105,7 +105,7 @@ final class CertainEnd {
                 : Optional.empty();
     }
 
-    private Optional<End> refusal(int at) {
+    private Optional<End> badSubstitution(int at) {
         Matcher bad = BAD.matcher(script).region(at, script.length());
         return bad.lookingAt() && !PIPE.matcher(line(at)).find()
                 ? Optional.of(new End(OptionalInt.empty(), bad.group() + ": bad substitution"))
@@ -113,7 +113,7 @@ final class CertainEnd {
     }
 
     private boolean isReached() {
-        return blocks == 0 && subshells.isEmpty() && !unsure;
+        return blocks == 0 && subshells.isEmpty() && !conditional;
     }
 
     private void read(char c, boolean substitutes) {
@@ -131,9 +131,9 @@ final class CertainEnd {
             word(word.toString());
             word.setLength(0);
             if (c == '\n' || c == ';') {
-                begins = true;
+                atCommandStart = true;
                 tested = false;
-                unsure = false;
+                conditional = false;
             }
         } else {
             word.append(c);
@@ -146,16 +146,16 @@ final class CertainEnd {
         }
         blocks += OPEN.contains(text) ? 1 : CLOSE.contains(text) ? -1 : 0;
         tested |= TESTS.contains(text);
-        unsure |= text.equals("||") || (text.equals("&&") && tested);
-        boolean end = begins && ENDS.contains(text);
+        conditional |= text.equals("||") || (text.equals("&&") && tested);
+        boolean end = atCommandStart && ENDS.contains(text);
         ended = end && isReached();
         mayHaveEnded = end && !ended && subshells.isEmpty();
-        begins = BETWEEN.contains(text);
+        atCommandStart = COMMAND_SEPARATORS.contains(text);
     }
 
     /** Skips a here-document, or only the current character if none starts here. */
     private int afterDocument(int i) {
-        Matcher here = HERE.matcher(script).region(i, script.length());
+        Matcher here = HERE_DOCUMENT.matcher(script).region(i, script.length());
         if (!here.lookingAt()) {
             return i;
         }

@@ -34,11 +34,11 @@ import java.util.Optional;
  * shows, and anything after a command whose result the pipeline uses.
  */
 final class DryRun {
-    private static final Duration LONGEST = Duration.ofDays(2);
-    private static final int MOST_EVENTS = 200_000;
+    private static final Duration TIMEOUT = Duration.ofDays(2);
+    private static final int MAX_EVENTS = 200_000;
 
     private final ApprovalLimits approval;
-    private boolean unsure;
+    private boolean uncertain;
 
     private DryRun(ApprovalLimits approval) {
         this.approval = approval;
@@ -54,15 +54,18 @@ final class DryRun {
      * @throws RefusedException if a step rejects its call
      */
     static void check(String text, String name, RealSteps steps, PipelineOptions options, ApprovalLimits approval) {
-        new DryRun(approval).go(text, name, steps, options);
+        new DryRun(approval).run(text, name, steps, options);
     }
 
-    private void go(String text, String name, RealSteps steps, PipelineOptions options) {
+    private void run(String text, String name, RealSteps steps, PipelineOptions options) {
         VirtualTime time = new VirtualTime();
         PipelineRun run = Pipeline.load(
-                        text, name, steps.answered(listening(steps.registry(InputGate.ALWAYS))), options)
+                        text,
+                        name,
+                        steps.rejectUnanswerablePrompts(withValidatingSteps(steps.registry(InputGate.ALWAYS))),
+                        options)
                 .start(time, new Silence());
-        time.runUntil(() -> run.done().isDone() || time.executed() > MOST_EVENTS, LONGEST);
+        time.runUntil(() -> run.done().isDone() || time.executed() > MAX_EVENTS, TIMEOUT);
         Optional<Throwable> failure = Optional.ofNullable(run.done().getNow(null))
                 .flatMap(PipelineOutcome::failure)
                 .map(PipelineOutcome.Failure::cause);
@@ -72,13 +75,13 @@ final class DryRun {
         boolean certain =
                 failure.filter(cause -> cause instanceof BadArgumentsException || cause instanceof RefusedException)
                                 .isPresent()
-                        && !unsure;
+                        && !uncertain;
         if (certain) {
             throw (RuntimeException) failure.get();
         }
     }
 
-    private StepRegistry listening(StepRegistry steps) {
+    private StepRegistry withValidatingSteps(StepRegistry steps) {
         StepRegistry all = steps.with(new Command(steps.find("sh").orElseThrow().spec()));
         for (StepSpec spec : StepCatalog.all()) {
             all = all.with(new Listening(spec));
@@ -86,16 +89,16 @@ final class DryRun {
         return all;
     }
 
-    private void read(StepSpec spec, Map<String, Object> given, boolean hasBlock) {
+    private void validate(StepSpec spec, Map<String, Object> given, boolean hasBlock) {
         if (StepCatalog.releases().contains(spec)) {
             ReleaseRequest.of(spec, given);
         } else if (spec == StepCatalog.MANUAL_APPROVAL) {
             approval.check(ManualApprovalArgs.from(given));
         } else {
             StepCatalog.task(spec, given)
-                    .flatMap(task -> spec.idleBlock(hasBlock, task))
-                    .ifPresent(why -> {
-                        throw new RefusedException(why);
+                    .flatMap(task -> spec.unusedBlockError(hasBlock, task))
+                    .ifPresent(reason -> {
+                        throw new RefusedException(reason);
                     });
         }
     }
@@ -108,23 +111,23 @@ final class DryRun {
 
         @Override
         public void start(StepContext context, Map<String, Object> given, StepBody body) {
-            read(step, given, body != null);
+            validate(step, given, body != null);
             Object result = DryRunResult.of(step.name(), given);
             if (body == null || !StepCatalog.releases().contains(step)) {
                 context.succeed(result);
                 return;
             }
-            boolean before = unsure;
+            boolean before = uncertain;
             context.run(body, context.scope().with(firstBatch(given)), "", end -> {
-                Optional<Throwable> refusal = end.failure().filter(failure -> refuses(failure) && !unsure);
+                Optional<Throwable> rejection = end.failure().filter(failure -> isRejection(failure) && !uncertain);
                 // Code after the release does not depend on the commands in its block.
-                unsure = before;
-                refusal.ifPresentOrElse(context::fail, () -> context.succeed(result));
+                uncertain = before;
+                rejection.ifPresentOrElse(context::fail, () -> context.succeed(result));
             });
         }
     }
 
-    private static boolean refuses(Throwable failure) {
+    private static boolean isRejection(Throwable failure) {
         return failure instanceof UsageError
                 || failure instanceof BadArgumentsException
                 || failure instanceof RefusedException;
@@ -159,7 +162,7 @@ final class DryRun {
         public void start(StepContext context, Map<String, Object> args, StepBody body) {
             boolean status = Boolean.TRUE.equals(args.get("returnStatus"));
             boolean printed = Boolean.TRUE.equals(args.get("returnStdout"));
-            unsure |= status || printed;
+            uncertain |= status || printed;
             context.succeed(status ? Integer.valueOf(0) : printed ? "" : null);
         }
     }

@@ -45,12 +45,12 @@ import java.util.concurrent.ForkJoinPool;
 
 /** The environment of a grey step in a Jenkinsfile that runs against real clusters. */
 final class FileHost extends StepHost {
-    private final RegistryTroubles troubles = new RegistryTroubles(this::log);
-    private final Around around;
+    private final RegistryTroubles registryErrors = new RegistryTroubles(this::log);
+    private final Around shared;
     private final ReleaseLines lines;
     private volatile ReleaseSpec spec;
     /** Whether an unanswered prompt is shown on the terminal. */
-    private volatile boolean open;
+    private volatile boolean promptPending;
 
     /**
      * The state shared by all step calls.
@@ -70,31 +70,31 @@ final class FileHost extends StepHost {
             Releases releases,
             InputGate gate,
             ApprovalLimits approval,
-            StartedReleases begun,
+            StartedReleases startedReleases,
             PipelineTasks tasks,
             RunLog log,
             boolean verbose,
             Optional<LiveReport> report) {}
 
-    FileHost(Around around, StepSpec step, StepContext context, StepBody body) {
+    FileHost(Around shared, StepSpec step, StepContext context, StepBody body) {
         super(step, context, body);
-        this.around = around;
-        this.lines = around.log().release();
+        this.shared = shared;
+        this.lines = shared.log().release();
     }
 
     @Override
     protected Executor pipeline() {
-        return around.pipeline();
+        return shared.pipeline();
     }
 
     @Override
-    protected void approves(ManualApprovalArgs args) {
-        around.approval().check(args);
+    protected void beforeApproval(ManualApprovalArgs args) {
+        shared.approval().check(args);
     }
 
     @Override
     public void log(ReleaseEvent event) {
-        if (around.verbose()) {
+        if (shared.verbose()) {
             super.log(event);
         } else {
             lines.event(event);
@@ -104,7 +104,7 @@ final class FileHost extends StepHost {
     @Override
     public void event(ReleaseEvent event) {
         if (event.kind() == ReleaseEvent.Kind.STARTED || event.kind() == ReleaseEvent.Kind.ATTACHED) {
-            around.begun().change();
+            shared.startedReleases().markChanged();
         }
         if (event.kind() == ReleaseEvent.Kind.PAUSED) {
             log("from another terminal: grey resume, next, promote, rollback or abort --app "
@@ -113,14 +113,14 @@ final class FileHost extends StepHost {
     }
 
     @Override
-    public void kept(Approval record, List<Approval.Note> news) {
-        super.kept(record, news);
-        around.report().ifPresent(page -> page.approval(record));
+    public void store(Approval record, List<Approval.Note> newNotes) {
+        super.store(record, newNotes);
+        shared.report().ifPresent(page -> page.approval(record));
     }
 
     @Override
     protected CompletableFuture<StepOutcome> start(TaskRunner work) {
-        return around.tasks().start(step().name(), work);
+        return shared.tasks().start(step().name(), work);
     }
 
     @Override
@@ -129,68 +129,68 @@ final class FileHost extends StepHost {
         if (spec == null && step() == StepCatalog.ROLLBACK) {
             return;
         }
-        around.begun().ended(Optional.ofNullable(spec), outcome.status());
+        shared.startedReleases().ended(Optional.ofNullable(spec), outcome.status());
     }
 
     @Override
     public Fleet fleet() {
-        return around.session().fleet();
+        return shared.session().fleet();
     }
 
     @Override
     public Registries registries() {
-        return troubles.of(around.session().registries(), scheduler());
+        return registryErrors.of(shared.session().registries(), scheduler());
     }
 
     /** Builds the layers from local files. */
     @Override
     public CompletableFuture<Layers> layers(LayerOrder order) {
-        Path folder = Path.of(context().build().workspace().root())
+        Path directory = Path.of(context().build().workspace().root())
                 .resolve(context().scope().directory());
-        return LocalLayers.ofCheckout(folder, order, ForkJoinPool.commonPool(), this::log);
+        return LocalLayers.ofCheckout(directory, order, ForkJoinPool.commonPool(), this::log);
     }
 
     @Override
     public Ids ids() {
-        return around.session().ids();
+        return shared.session().ids();
     }
 
     @Override
     public ExternalServices services() {
-        return around.session().services();
+        return shared.session().services();
     }
 
     @Override
-    public RunNotifier news() {
-        return around.session().news();
+    public RunNotifier notifier() {
+        return shared.session().notifier();
     }
 
     @Override
     public RunRef run() {
-        return around.session().run();
+        return shared.session().run();
     }
 
     @Override
     public String by() {
-        return around.session().by();
+        return shared.session().by();
     }
 
     @Override
     public Scheduler scheduler() {
-        return StepCatalog.isTask(step()) ? around.tasks().scheduler() : around.pipeline();
+        return StepCatalog.isTask(step()) ? shared.tasks().scheduler() : shared.pipeline();
     }
 
     @Override
-    public Release release(ReleaseSpec wanted, ReleaseHooks hooks, IfBusy ifBusy) {
-        spec = wanted;
-        Release release = around.releases().start(wanted, hooks, ifBusy);
-        around.begun().drives(wanted, release);
+    public Release release(ReleaseSpec releaseSpec, ReleaseHooks hooks, IfBusy ifBusy) {
+        spec = releaseSpec;
+        Release release = shared.releases().start(releaseSpec, hooks, ifBusy);
+        shared.startedReleases().drives(releaseSpec, release);
         return release;
     }
 
     @Override
     protected Optional<Release> release(String id) {
-        return around.begun().driven().stream()
+        return shared.startedReleases().driven().stream()
                 .map(StartedReleases.Driven::release)
                 .filter(release -> release.id().equals(id))
                 .findFirst();
@@ -201,14 +201,14 @@ final class FileHost extends StepHost {
      * approval rules.
      */
     @Override
-    public ApproverDirectory people() {
+    public ApproverDirectory directory() {
         return new TerminalPeople(
-                approval().approval().rules().approvers(), around.approval().yes());
+                approval().approval().rules().approvers(), shared.approval().yes());
     }
 
     @Override
     public void show(VoteRequest question) {
-        boolean automatic = around.approval().yes();
+        boolean automatic = shared.approval().yes();
         // Every vote shows the prompt again, so that the user can change it. --yes would answer in an endless loop.
         if (automatic && approval().approval().waitsForWindow()) {
             return;
@@ -219,14 +219,14 @@ final class FileHost extends StepHost {
                 String.join(", ", question.rules().approvers()),
                 Map.of(),
                 context().position());
-        open = true;
-        around.gate().ask(asked, decision -> {
-            open = false;
+        promptPending = true;
+        shared.gate().ask(asked, decision -> {
+            promptPending = false;
             approval()
                     .vote(new Vote(
                             decision.by().orElse("somebody"),
                             decision.proceed(),
-                            around.pipeline().now(),
+                            shared.pipeline().now(),
                             automatic && question.rules().commentNeeded() ? "approved with --yes" : decision.comment(),
                             "terminal",
                             question.ballot()));
@@ -236,8 +236,8 @@ final class FileHost extends StepHost {
     /** A terminal prompt cannot be removed, so log that an answer is no longer needed. */
     @Override
     public void hide() {
-        if (open) {
-            open = false;
+        if (promptPending) {
+            promptPending = false;
             log("nobody needs to answer any more");
         }
     }

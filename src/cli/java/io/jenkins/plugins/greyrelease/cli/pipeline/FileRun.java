@@ -41,8 +41,8 @@ import picocli.CommandLine.Model.CommandSpec;
 
 /** Runs a Jenkinsfile against real clusters, after validating as much as possible in advance. */
 public final class FileRun {
-    private static final long LET_GO_SECONDS = 10;
-    private static final Set<String> OF_THE_MACHINE = Set.of("PATH", "HOME", "USER", "SHELL");
+    private static final long DETACH_TIMEOUT_SECONDS = 10;
+    private static final Set<String> INHERITED_VARIABLES = Set.of("PATH", "HOME", "USER", "SHELL");
 
     private final CommandSpec spec;
     private final FileOptions file;
@@ -51,13 +51,13 @@ public final class FileRun {
     private final PrintWriter err;
     private final SerialScheduler pipeline;
     private final CompletableFuture<PipelineOutcome> end = new CompletableFuture<>();
-    private final StartedReleases begun = new StartedReleases();
+    private final StartedReleases startedReleases = new StartedReleases();
     private final PipelineTasks tasks;
     private final Optional<LiveReport> report;
     private final String text;
     private final Path directory;
     private final ShellStep shell;
-    private final ShutdownState leaving = new ShutdownState(ShutdownState.SIGNAL);
+    private final ShutdownState shutdown = new ShutdownState(ShutdownState.SIGNAL_DELAY);
     private final StepRegistry steps;
 
     /**
@@ -83,115 +83,116 @@ public final class FileRun {
         tasks = new PipelineTasks(session.scheduler(), end::completeExceptionally);
         log = new RunLog(spec.commandLine().getOut(), pipeline, report);
         ApprovalLimits approval = new ApprovalLimits(session.person(), yes);
-        RealSteps checked = new RealSteps(file.skipped(), yes || Consoles.attended());
-        DryRun.check(text, file.name(), checked, surroundings(Workspace.over(directory)), approval);
+        RealSteps checked = new RealSteps(file.skipped(), yes || Consoles.isInteractive());
+        DryRun.check(text, file.name(), checked, pipelineOptions(Workspace.over(directory)), approval);
         shell = checked.shell();
-        FileHost.Around around = new FileHost.Around(
+        FileHost.Around shared = new FileHost.Around(
                 session,
                 pipeline,
-                LiveReport.over(session.rollouts(), report),
+                LiveReport.over(session.newEngine(), report),
                 gate(yes),
                 approval,
-                begun,
+                startedReleases,
                 tasks,
                 log,
                 check.verbose(),
                 report);
-        steps = checked.answered(GreySteps.addTo(
-                checked.registry(around.gate()), (step, context, body) -> new FileHost(around, step, context, body)));
+        steps = checked.rejectUnanswerablePrompts(GreySteps.addTo(
+                checked.registry(shared.gate()), (step, context, body) -> new FileHost(shared, step, context, body)));
     }
 
     /** Adds the basic environment variables of this machine, unless the command line overrides them. */
-    private PipelineOptions surroundings(Workspace files) throws IOException {
-        PipelineOptions said = file.surroundings(files);
+    private PipelineOptions pipelineOptions(Workspace files) throws IOException {
+        PipelineOptions specified = file.pipelineOptions(files);
         Map<String, String> machine = new TreeMap<>(System.getenv());
-        machine.keySet().retainAll(OF_THE_MACHINE);
-        return said.environment(machine).environment(said.environment());
+        machine.keySet().retainAll(INHERITED_VARIABLES);
+        return specified.environment(machine).environment(specified.environment());
     }
 
     private InputGate gate(boolean yes) {
         return yes
                 ? (question, answer) -> {
-                    log.say(question.message() + (question.message().contains("\n") ? "\n" : ": ") + "yes, says --yes");
+                    log.print(
+                            question.message() + (question.message().contains("\n") ? "\n" : ": ") + "yes, says --yes");
                     answer.accept(InputGate.Decision.yes(session.person(), question.defaults()));
                 }
-                : new Terminal(System.in, log::say, session.person(), pipeline, leaving);
+                : new Terminal(System.in, log::print, session.person(), pipeline, shutdown);
     }
 
     /** Runs the pipeline until it ends or the user presses Ctrl-C. */
     public int run() throws IOException {
-        log.say(file.name() + " runs for real: commands on this machine, in " + directory
+        log.print(file.name() + " runs for real: commands on this machine, in " + directory
                 + ", whatever agent they are for");
         if (!file.skipped().isEmpty()) {
-            log.say("left out, as --skip says: " + String.join(", ", file.skipped()));
+            log.print("left out, as --skip says: " + String.join(", ", file.skipped()));
         }
-        Pipeline loaded = Pipeline.load(text, file.name(), steps, surroundings(Workspace.real(directory)));
+        Pipeline loaded = Pipeline.load(text, file.name(), steps, pipelineOptions(Workspace.real(directory)));
         pipeline.execute(() -> loaded.start(pipeline, log).done().thenAccept(end::complete));
         try {
             PipelineOutcome outcome = LiveSession.await(end);
             awaitReleases();
             session.ended(
                     outcome.result() == BuildResult.SUCCESS, outcome.result().name());
-            return told(outcome);
+            return reportOutcome(outcome);
         } catch (InterruptedException e) {
-            letGo();
+            stopAndDetach();
             return ExitCodes.ABORTED;
         } catch (CompletionException e) {
-            letGo();
+            stopAndDetach();
             throw e;
         }
     }
 
     /** A timeout abandons a step that is slow to stop, but the step's release still continues to a safe state. */
     private void awaitReleases() throws InterruptedException {
-        for (StartedReleases.Driven each : begun.driven()) {
+        for (StartedReleases.Driven each : startedReleases.driven()) {
             if (!each.release().result().isDone()) {
-                log.say("the release of " + each.app() + " goes on without its step: waiting for its end");
+                log.print("the release of " + each.app() + " goes on without its step: waiting for its end");
             }
             if (LiveSession.await(each.release().result()).outcome() == ReleaseResult.Outcome.OPEN) {
-                begun.leftOpen(each.spec());
+                startedReleases.leftOpen(each.spec());
             }
         }
     }
 
-    private int told(PipelineOutcome outcome) {
-        List<ReleaseSpec> open = begun.open();
-        List<String> further = open.stream()
-                .map(left ->
-                        "the release of " + StartedReleases.app(left) + " has not ended. Go on with: " + again(left))
+    private int reportOutcome(PipelineOutcome outcome) {
+        List<ReleaseSpec> open = startedReleases.open();
+        List<String> resumeHints = open.stream()
+                .map(left -> "the release of " + StartedReleases.app(left) + " has not ended. Go on with: "
+                        + resumeHint(left))
                 .toList();
-        further.forEach(line -> err.println("grey: " + line));
-        boolean refused = !begun.changed()
+        resumeHints.forEach(line -> err.println("grey: " + line));
+        boolean rejected = !startedReleases.changed()
                 && outcome.failure()
                         .filter(PipelineOutcome.Failure::isRejection)
                         .isPresent();
-        if (refused) {
+        if (rejected) {
             err.println("grey: nothing was changed in any cluster: "
                     + outcome.failure().orElseThrow().message());
         }
         err.flush();
         report.ifPresent(page -> page.write(
                 outcome.result().name(),
-                Stream.concat(outcome.failure().map(PipelineOutcome.Failure::message).stream(), further.stream())
+                Stream.concat(outcome.failure().map(PipelineOutcome.Failure::message).stream(), resumeHints.stream())
                         .collect(Collectors.joining("\n")),
-                refused));
+                rejected));
         if (!open.isEmpty() || outcome.isOpen()) {
             return ExitCodes.OPEN;
         }
-        if (refused) {
+        if (rejected) {
             return ExitCodes.BAD_INPUT;
         }
-        List<String> back = begun.back();
-        if (outcome.result() == BuildResult.SUCCESS && !back.isEmpty()) {
-            err.println("grey: the pipeline succeeded, but not the release of " + String.join(", ", back)
+        List<String> rolledBack = startedReleases.unsuccessfulApps();
+        if (outcome.result() == BuildResult.SUCCESS && !rolledBack.isEmpty()) {
+            err.println("grey: the pipeline succeeded, but not the release of " + String.join(", ", rolledBack)
                     + ": it was rolled back, at least in some clusters");
             err.flush();
             return ExitCodes.FAILED;
         }
-        return code(outcome.result());
+        return exitCode(outcome.result());
     }
 
-    private static int code(BuildResult result) {
+    private static int exitCode(BuildResult result) {
         return switch (result) {
             case SUCCESS -> ExitCodes.OK;
             case ABORTED -> ExitCodes.ABORTED;
@@ -200,18 +201,18 @@ public final class FileRun {
     }
 
     /** Stops the pipeline and detaches from its releases. The clusters keep their state. */
-    private void letGo() {
-        leaving.now();
+    private void stopAndDetach() {
+        shutdown.start();
         pipeline.stop();
         shell.stop();
         PipelineTasks.Stopping stopping = tasks.stop("the end of this command");
-        List<StartedReleases.Driven> driven = begun.driven();
+        List<StartedReleases.Driven> driven = startedReleases.driven();
         CompletableFuture<?>[] given = Stream.concat(
                         Stream.of(stopping.ended()),
                         driven.stream().map(each -> each.release().detach()))
                 .toArray(CompletableFuture[]::new);
         try {
-            CompletableFuture.allOf(given).get(LET_GO_SECONDS, TimeUnit.SECONDS);
+            CompletableFuture.allOf(given).get(DETACH_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (TimeoutException | ExecutionException e) {
             err.println("grey: not everything ended in time, so a Lease may be left; the next process waits"
                     + " until it expires");
@@ -219,7 +220,8 @@ public final class FileRun {
             Thread.currentThread().interrupt();
         }
         List<String> left = driven.stream()
-                .map(each -> "the release of " + each.app() + " is left as it is. Go on with: " + again(each.spec()))
+                .map(each ->
+                        "the release of " + each.app() + " is left as it is. Go on with: " + resumeHint(each.spec()))
                 .toList();
         report.ifPresent(page -> page.write(
                 BuildResult.ABORTED.name(),
@@ -227,12 +229,12 @@ public final class FileRun {
                 false));
         session.ended(false, "stopped");
         err.println("grey: stopped; nothing more of " + file.name() + " runs");
-        stopping.words().forEach(line -> err.println("grey: " + line));
+        stopping.describe().forEach(line -> err.println("grey: " + line));
         left.forEach(line -> err.println("grey: " + line));
         err.flush();
     }
 
-    private String again(ReleaseSpec left) {
+    private String resumeHint(ReleaseSpec left) {
         return ResumeHint.resumeAlone(spec, StartedReleases.app(left), left.clusters())
                 + " (the release alone), or run " + file.name()
                 + " again: from its beginning, and it goes on with what is under way";

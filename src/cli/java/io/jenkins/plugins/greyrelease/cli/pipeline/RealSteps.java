@@ -15,8 +15,8 @@ import java.util.Map;
 
 /** The steps available to a Jenkinsfile in a real run, apart from the plugin's own steps. */
 final class RealSteps {
-    private static final String NOBODY = "there is no terminal to ask at; run it in one, or give --yes";
-    private static final List<String> QUESTIONS = List.of("input", "manualApproval");
+    private static final String NO_TERMINAL_MESSAGE = "there is no terminal to ask at; run it in one, or give --yes";
+    private static final List<String> PROMPT_STEPS = List.of("input", "manualApproval");
     /** The path parameter of each file step. */
     private static final Map<String, String> PATHS = Map.of(
             "dir", "path",
@@ -30,13 +30,13 @@ final class RealSteps {
             "readProperties", "file");
 
     private final List<String> skipped;
-    private final boolean somebody;
+    private final boolean canAnswerPrompts;
     private final ShellStep shell;
 
-    /** @param somebody whether prompts can be answered */
-    RealSteps(List<String> skipped, boolean somebody) {
+    /** @param canAnswerPrompts whether prompts can be answered */
+    RealSteps(List<String> skipped, boolean canAnswerPrompts) {
         this.skipped = skipped;
-        this.somebody = somebody;
+        this.canAnswerPrompts = canAnswerPrompts;
         this.shell = new ShellStep(
                 CommonSteps.registry(InputGate.NEVER).find("sh").orElseThrow().spec());
     }
@@ -51,23 +51,23 @@ final class RealSteps {
      * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException if a skipped step must not be skipped
      */
     StepRegistry registry(InputGate gate) {
-        StepRegistry all = UnsupportedSteps.refuse(CommonSteps.registry(gate).with(shell), skipped);
+        StepRegistry all = UnsupportedSteps.reject(CommonSteps.registry(gate).with(shell), skipped);
         for (Map.Entry<String, String> path : PATHS.entrySet()) {
             StepRegistry known = all;
             all = known.find(path.getKey())
                     .map(step -> known.with(new Inside(step, path.getValue())))
                     .orElse(known);
         }
-        return answered(all);
+        return rejectUnanswerablePrompts(all);
     }
 
     /** Makes the prompting steps fail if prompts cannot be answered. */
-    StepRegistry answered(StepRegistry all) {
+    StepRegistry rejectUnanswerablePrompts(StepRegistry all) {
         StepRegistry known = all;
-        for (String question : QUESTIONS) {
-            if (!somebody && known.find(question).isPresent()) {
+        for (String question : PROMPT_STEPS) {
+            if (!canAnswerPrompts && known.find(question).isPresent()) {
                 known = known.with(new UnsupportedSteps.Refused(
-                        known.find(question).get().spec().refused(NOBODY)));
+                        known.find(question).get().spec().refused(NO_TERMINAL_MESSAGE)));
             }
         }
         return known;
@@ -89,14 +89,14 @@ final class RealSteps {
                 return;
             }
             Path root = Path.of(context.build().workspace().root());
-            Path meant =
+            Path resolved =
                     root.resolve(context.scope().directory()).resolve(given).normalize();
-            if (!meant.startsWith(root)) {
+            if (!resolved.startsWith(root)) {
                 throw new StepFailure(step.name() + ": " + given + " is outside of " + root);
             }
             Map<String, Object> inside = new LinkedHashMap<>(args);
             if (Path.of(given).isAbsolute()) {
-                inside.put(parameter, "/" + root.relativize(meant));
+                inside.put(parameter, "/" + root.relativize(resolved));
             }
             step.start(context, inside, body);
         }

@@ -27,7 +27,7 @@ final class RunLog implements PipelineListener {
         this.report = report;
     }
 
-    void say(String line) {
+    void print(String line) {
         releases.forEach(ReleaseLines::flush);
         ReleaseLines.print(out, time.now(), line);
     }
@@ -43,7 +43,7 @@ final class RunLog implements PipelineListener {
     public void stepStarted(String id, String parentId, String name, String label, Position position) {
         report.ifPresent(page -> page.stepStarted(id, parentId, name, label, position));
         if (name.equals("stage") && !label.isEmpty()) {
-            say("stage " + label);
+            print("stage " + label);
         }
     }
 
@@ -55,7 +55,7 @@ final class RunLog implements PipelineListener {
 
     @Override
     public void log(String stepId, String line) {
-        say(line);
+        print(line);
     }
 
     @Override

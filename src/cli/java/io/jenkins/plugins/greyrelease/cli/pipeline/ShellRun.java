@@ -26,14 +26,14 @@ import java.util.stream.Stream;
  * <p>Use on the pipeline thread. {@link #abandon} may be called from any thread.
  */
 final class ShellRun {
-    private static final Duration LOOK = Duration.ofMillis(200);
-    private static final Duration UNTIL_KILLED = Duration.ofSeconds(10);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+    private static final Duration KILL_GRACE_PERIOD = Duration.ofSeconds(10);
     private static final List<String> FILES = List.of("script.sh", "out", "log");
     private static final int CHUNK = 1 << 16;
 
-    private final Wanted wanted;
+    private final Wanted request;
     private final StepContext context;
-    private final Path folder;
+    private final Path tempDirectory;
     private final Process process;
     private final Consumer<ShellRun> whenEnded;
     private final ByteArrayOutputStream line = new ByteArrayOutputStream();
@@ -50,30 +50,31 @@ final class ShellRun {
      */
     record Wanted(String script, Path directory, boolean returnStdout, boolean returnStatus, String encoding) {}
 
-    private ShellRun(Wanted wanted, StepContext context, Path folder, Process process, Consumer<ShellRun> whenEnded) {
-        this.wanted = wanted;
+    private ShellRun(
+            Wanted request, StepContext context, Path tempDirectory, Process process, Consumer<ShellRun> whenEnded) {
+        this.request = request;
         this.context = context;
-        this.folder = folder;
+        this.tempDirectory = tempDirectory;
         this.process = process;
         this.whenEnded = whenEnded;
     }
 
-    static ShellRun start(Wanted wanted, StepContext context, Consumer<ShellRun> whenEnded) throws IOException {
-        Files.createDirectories(wanted.directory());
-        Path folder = Files.createTempDirectory("grey-sh");
-        Path script = folder.resolve("script.sh");
-        Files.writeString(script, wanted.script(), Charset.forName(wanted.encoding()));
+    static ShellRun start(Wanted request, StepContext context, Consumer<ShellRun> whenEnded) throws IOException {
+        Files.createDirectories(request.directory());
+        Path tempDirectory = Files.createTempDirectory("grey-sh");
+        Path script = tempDirectory.resolve("script.sh");
+        Files.writeString(script, request.script(), Charset.forName(request.encoding()));
         Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
-        boolean own = wanted.script().startsWith("#!");
+        boolean hasShebang = request.script().startsWith("#!");
         ProcessBuilder builder =
-                new ProcessBuilder(own ? List.of(script.toString()) : List.of("sh", "-xe", script.toString()));
-        builder.directory(wanted.directory().toFile()).redirectInput(new File("/dev/null"));
-        if (wanted.returnStdout()) {
-            builder.redirectOutput(folder.resolve("out").toFile())
-                    .redirectError(folder.resolve("log").toFile());
+                new ProcessBuilder(hasShebang ? List.of(script.toString()) : List.of("sh", "-xe", script.toString()));
+        builder.directory(request.directory().toFile()).redirectInput(new File("/dev/null"));
+        if (request.returnStdout()) {
+            builder.redirectOutput(tempDirectory.resolve("out").toFile())
+                    .redirectError(tempDirectory.resolve("log").toFile());
         } else {
             builder.redirectErrorStream(true)
-                    .redirectOutput(folder.resolve("log").toFile());
+                    .redirectOutput(tempDirectory.resolve("log").toFile());
         }
         context.env().forEach((name, value) -> {
             // Jenkins passes no empty variable to a process.
@@ -83,41 +84,41 @@ final class ShellRun {
                 builder.environment().put(name, value);
             }
         });
-        return new ShellRun(wanted, context, folder, builder.start(), whenEnded);
+        return new ShellRun(request, context, tempDirectory, builder.start(), whenEnded);
     }
 
     /** Tails the output until the process exits for any reason. */
     void watch() {
-        context.onStop(why -> {
-            stopped = why;
+        context.onStop(interruption -> {
+            stopped = interruption;
             kill();
         });
         process.onExit().thenRun(() -> context.scheduler().execute(this::exited));
-        next = context.scheduler().after(LOOK, this::look);
+        next = context.scheduler().after(POLL_INTERVAL, this::poll);
     }
 
-    private void look() {
+    private void poll() {
         tail();
-        next = context.scheduler().after(LOOK, this::look);
+        next = context.scheduler().after(POLL_INTERVAL, this::poll);
     }
 
     /** Terminates the process tree, and kills it after a grace period. */
     private void kill() {
         signal(ProcessHandle::destroy);
-        context.scheduler().after(UNTIL_KILLED, () -> signal(ProcessHandle::destroyForcibly));
+        context.scheduler().after(KILL_GRACE_PERIOD, () -> signal(ProcessHandle::destroyForcibly));
     }
 
     /** Kills the command when its result is no longer needed. Its files are deleted when this process exits. */
     void abandon() {
         kill();
-        folder.toFile().deleteOnExit();
-        FILES.forEach(name -> folder.resolve(name).toFile().deleteOnExit());
+        tempDirectory.toFile().deleteOnExit();
+        FILES.forEach(name -> tempDirectory.resolve(name).toFile().deleteOnExit());
     }
 
-    private void signal(Consumer<ProcessHandle> how) {
+    private void signal(Consumer<ProcessHandle> action) {
         List<ProcessHandle> all = Stream.concat(process.descendants(), Stream.of(process.toHandle()))
                 .toList();
-        all.forEach(how);
+        all.forEach(action);
     }
 
     private void exited() {
@@ -129,7 +130,7 @@ final class ShellRun {
         if (ShutdownState.signalled(code)) {
             context.log("the command was stopped by a signal");
         }
-        context.scheduler().after(ShutdownState.after(code), this::end);
+        context.scheduler().after(ShutdownState.delayFor(code), this::end);
     }
 
     private void end() {
@@ -138,10 +139,10 @@ final class ShellRun {
         try {
             tail();
             if (line.size() > 0) {
-                say();
+                logLine();
             }
-            String printed = wanted.returnStdout()
-                    ? Files.readString(folder.resolve("out"), Charset.forName(wanted.encoding()))
+            String printed = request.returnStdout()
+                    ? Files.readString(tempDirectory.resolve("out"), Charset.forName(request.encoding()))
                     : null;
             clear();
             conclude(process.exitValue(), printed);
@@ -153,7 +154,7 @@ final class ShellRun {
     private void conclude(int code, String printed) {
         if (stopped != null) {
             context.fail(stopped);
-        } else if (wanted.returnStatus()) {
+        } else if (request.returnStatus()) {
             context.succeed(code);
         } else if (code != 0) {
             context.fail(new StepFailure("script returned exit code " + code));
@@ -164,14 +165,15 @@ final class ShellRun {
 
     /** Logs new complete lines. */
     private void tail() {
-        try (RandomAccessFile log = new RandomAccessFile(folder.resolve("log").toFile(), "r")) {
+        try (RandomAccessFile log =
+                new RandomAccessFile(tempDirectory.resolve("log").toFile(), "r")) {
             log.seek(read);
             byte[] bytes = new byte[CHUNK];
             for (int n = log.read(bytes); n > 0; n = log.read(bytes)) {
                 read += n;
                 for (int i = 0; i < n; i++) {
                     if (bytes[i] == '\n') {
-                        say();
+                        logLine();
                     } else {
                         line.write(bytes[i]);
                     }
@@ -182,15 +184,15 @@ final class ShellRun {
         }
     }
 
-    private void say() {
-        context.log("| " + line.toString(Charset.forName(wanted.encoding())));
+    private void logLine() {
+        context.log("| " + line.toString(Charset.forName(request.encoding())));
         line.reset();
     }
 
     private void clear() throws IOException {
         for (String name : FILES) {
-            Files.deleteIfExists(folder.resolve(name));
+            Files.deleteIfExists(tempDirectory.resolve(name));
         }
-        Files.deleteIfExists(folder);
+        Files.deleteIfExists(tempDirectory);
     }
 }

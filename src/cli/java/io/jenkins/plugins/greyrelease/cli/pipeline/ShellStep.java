@@ -28,7 +28,7 @@ final class ShellStep implements StepHandler {
 
     @Override
     public void start(StepContext context, Map<String, Object> args, StepBody body) {
-        ShellRun.Wanted wanted = new ShellRun.Wanted(
+        ShellRun.Wanted request = new ShellRun.Wanted(
                 String.valueOf(args.get("script")),
                 Path.of(context.build().workspace().root())
                         .resolve(context.scope().directory()),
@@ -36,12 +36,12 @@ final class ShellStep implements StepHandler {
                 Boolean.TRUE.equals(args.get("returnStatus")),
                 String.valueOf(args.getOrDefault("encoding", "UTF-8")));
         try {
-            ShellRun run = ShellRun.start(wanted, context, running::remove);
+            ShellRun run = ShellRun.start(request, context, running::remove);
             running.add(run);
             run.watch();
         } catch (IOException e) {
             throw new UncheckedIOException(
-                    "sh could not be started in " + wanted.directory() + ": " + e.getMessage(), e);
+                    "sh could not be started in " + request.directory() + ": " + e.getMessage(), e);
         }
     }
 

@@ -27,11 +27,11 @@ public final class ShellSyntax implements StepAnswers {
     private static final int MISUSE = 2;
 
     private final StepAnswers known;
-    private final Map<String, StepAnswer> found;
+    private final Map<String, StepAnswer> cache;
 
-    private ShellSyntax(StepAnswers known, Map<String, StepAnswer> found) {
+    private ShellSyntax(StepAnswers known, Map<String, StepAnswer> cache) {
         this.known = known;
-        this.found = found;
+        this.cache = cache;
     }
 
     /** Creates an instance without user-supplied answers. */
@@ -41,7 +41,7 @@ public final class ShellSyntax implements StepAnswers {
 
     /** Returns an instance in which the given answers take precedence. Cached syntax results are shared. */
     public ShellSyntax after(StepAnswers answers) {
-        return new ShellSyntax(answers, found);
+        return new ShellSyntax(answers, cache);
     }
 
     @Override
@@ -52,37 +52,38 @@ public final class ShellSyntax implements StepAnswers {
     @Override
     public StepAnswer find(String step, String text) {
         StepAnswer given = known.find(step, text);
-        return given.assumed() && step.equals("sh") ? found.computeIfAbsent(text, ShellSyntax::ask) : given;
+        return given.assumed() && step.equals("sh") ? cache.computeIfAbsent(text, ShellSyntax::check) : given;
     }
 
-    private static StepAnswer ask(String script) {
+    private static StepAnswer check(String script) {
         Matcher interpreter = INTERPRETER.matcher(script);
         String shell = interpreter.lookingAt() ? interpreter.group(1) : "sh";
         boolean any = ANY_SHELL.contains(shell);
         if (File.separatorChar != '/' || (!any && !shell.equals("bash"))) {
             return StepAnswer.ASSUMED;
         }
-        Optional<String> refusal = any ? refusal(script, "sh", "-n") : Optional.of("");
+        Optional<String> syntaxError = any ? syntaxError(script, "sh", "-n") : Optional.of("");
         // A script that only plain sh rejects may still run, because sh is often bash. A script can also enable extglob
         // itself.
-        Optional<String> also = refusal.isEmpty() ? refusal : refusal(script, "bash", "-O", "extglob", "-n");
-        if (also.isPresent()) {
-            return new StepAnswer(MISUSE, also.get(), Duration.ZERO, null, "bash -n", false);
+        Optional<String> bashError =
+                syntaxError.isEmpty() ? syntaxError : syntaxError(script, "bash", "-O", "extglob", "-n");
+        if (bashError.isPresent()) {
+            return new StepAnswer(MISUSE, bashError.get(), Duration.ZERO, null, "bash -n", false);
         }
         return CertainEnd.of(script)
                 .map(end -> new StepAnswer(
-                        end.status().orElse(any ? MISUSE : 1), end.why(), Duration.ZERO, null, "the script", false))
-                .orElseGet(() -> any && refusal.isPresent() ? inBash(refusal.get()) : StepAnswer.ASSUMED);
+                        end.status().orElse(any ? MISUSE : 1), end.message(), Duration.ZERO, null, "the script", false))
+                .orElseGet(() -> any && syntaxError.isPresent() ? inBash(syntaxError.get()) : StepAnswer.ASSUMED);
     }
 
-    private static StepAnswer inBash(String refusal) {
-        String why = "assumed: sh is bash on the agent; a plain sh refuses this script: "
-                + refusal.lines().findFirst().orElse("");
-        return new StepAnswer(0, "", Duration.ZERO, null, why, true);
+    private static StepAnswer inBash(String syntaxError) {
+        String reason = "assumed: sh is bash on the agent; a plain sh refuses this script: "
+                + syntaxError.lines().findFirst().orElse("");
+        return new StepAnswer(0, "", Duration.ZERO, null, reason, true);
     }
 
     /** Returns the shell's syntax error, or empty if there is none or the shell is not installed. */
-    private static Optional<String> refusal(String script, String... command) {
+    private static Optional<String> syntaxError(String script, String... command) {
         Process shell;
         try {
             ProcessBuilder builder = new ProcessBuilder(List.of(command)).redirectErrorStream(true);
@@ -97,8 +98,8 @@ public final class ShellSyntax implements StepAnswers {
             // The shell has already found an error and closed its input.
         }
         try {
-            String said = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-            return shell.waitFor() == 0 ? Optional.empty() : Optional.of(said);
+            String output = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+            return shell.waitFor() == 0 ? Optional.empty() : Optional.of(output);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read what " + command[0] + " says of a script", e);
         } catch (InterruptedException e) {

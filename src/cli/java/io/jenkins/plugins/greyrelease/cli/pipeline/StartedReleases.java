@@ -36,7 +36,7 @@ final class StartedReleases {
         return app(spec) + " in " + spec.clusters();
     }
 
-    synchronized void change() {
+    synchronized void markChanged() {
         changed = true;
     }
 
@@ -68,7 +68,7 @@ final class StartedReleases {
     }
 
     /** Returns the apps that did not reach their target version in every cluster. */
-    synchronized List<String> back() {
+    synchronized List<String> unsuccessfulApps() {
         return ended.entrySet().stream()
                 .filter(each -> each.getValue().values().stream().anyMatch(status -> status != Status.SUCCESS))
                 .map(Map.Entry::getKey)

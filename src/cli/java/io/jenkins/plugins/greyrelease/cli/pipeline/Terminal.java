@@ -16,31 +16,31 @@ import java.util.function.Consumer;
  */
 final class Terminal implements InputGate {
     private final TypedLines in;
-    private final Consumer<String> said;
+    private final Consumer<String> output;
     private final String person;
     private final Executor answers;
-    private final ShutdownState leaving;
+    private final ShutdownState shutdown;
 
     /** @param answers the executor on which answers are delivered */
-    Terminal(InputStream in, Consumer<String> said, String person, Executor answers, ShutdownState leaving) {
+    Terminal(InputStream in, Consumer<String> output, String person, Executor answers, ShutdownState shutdown) {
         this.in = TypedLines.of(in);
-        this.said = said;
+        this.output = output;
         this.person = person;
         this.answers = answers;
-        this.leaving = leaving;
+        this.shutdown = shutdown;
     }
 
     @Override
     public void ask(Question question, Consumer<Decision> answer) {
-        String whom = question.submitters().isEmpty() ? "" : " (asked of " + question.submitters() + ")";
-        in.ask(() -> said.accept(question.message() + whom + " [y/n]"), TerminalAnswer::of)
+        String submitters = question.submitters().isEmpty() ? "" : " (asked of " + question.submitters() + ")";
+        in.ask(() -> output.accept(question.message() + submitters + " [y/n]"), TerminalAnswer::of)
                 .whenComplete((typed, failure) -> {
                     boolean none = failure != null || typed.isEmpty();
                     if (none && stopped()) {
                         return;
                     }
                     if (none) {
-                        said.accept(
+                        output.accept(
                                 failure == null
                                         ? "(no more input: no)"
                                         : "the answer cannot be read, which is a no: " + failure.getMessage());
@@ -54,7 +54,7 @@ final class Terminal implements InputGate {
     /** When the terminal is closed, the input may end before this process receives the signal. */
     private boolean stopped() {
         try {
-            return leaving.soon();
+            return shutdown.awaitStart();
         } catch (InterruptedException e) {
             // This thread is interrupted only during shutdown.
             return true;

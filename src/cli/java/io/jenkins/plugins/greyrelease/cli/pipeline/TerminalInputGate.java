@@ -26,22 +26,22 @@ public final class TerminalInputGate implements InputGate, WhenPaused {
 
     @Override
     public void ask(Question question, Consumer<Decision> answer) {
-        TerminalAnswer said =
+        TerminalAnswer typedAnswer =
                 typed(question.message() + " [y/n] ", TerminalAnswer::of, "no").orElse(TerminalAnswer.NONE);
-        answer.accept(said.decision(person, question.defaults()));
+        answer.accept(typedAnswer.decision(person, question.defaults()));
     }
 
     @Override
-    public Optional<Release.Command> decide(String why, int times) {
+    public Optional<Release.Command> decide(String reason, int times) {
         return typed(
-                        "paused: " + why + "\n[r]esume, [p]romote now, roll [b]ack now, or [s]top here? ",
-                        TerminalInputGate::order,
+                        "paused: " + reason + "\n[r]esume, [p]romote now, roll [b]ack now, or [s]top here? ",
+                        TerminalInputGate::parseCommand,
                         "stop")
                 .flatMap(order -> order);
     }
 
     /** The outer optional is empty if the line is not a valid choice. The inner optional is empty for "stop". */
-    private static Optional<Optional<Release.Command>> order(String line) {
+    private static Optional<Optional<Release.Command>> parseCommand(String line) {
         return switch (line.strip().toLowerCase(Locale.ROOT)) {
             case "r", "resume" -> Optional.of(Optional.of(Release.Command.RESUME));
             case "p", "promote" -> Optional.of(Optional.of(Release.Command.PROMOTE_NOW));
@@ -51,15 +51,15 @@ public final class TerminalInputGate implements InputGate, WhenPaused {
         };
     }
 
-    /** @param otherwise the answer that the end of input represents */
-    private <T> Optional<T> typed(String question, Function<String, Optional<T>> read, String otherwise) {
-        Runnable put = () -> {
+    /** @param defaultAnswer the answer that the end of input represents */
+    private <T> Optional<T> typed(String question, Function<String, Optional<T>> read, String defaultAnswer) {
+        Runnable showPrompt = () -> {
             out.print(question);
             out.flush();
         };
-        Optional<T> answer = in.ask(put, read).join();
+        Optional<T> answer = in.ask(showPrompt, read).join();
         if (answer.isEmpty()) {
-            out.println("(no more input: " + otherwise + ")");
+            out.println("(no more input: " + defaultAnswer + ")");
         }
         return answer;
     }

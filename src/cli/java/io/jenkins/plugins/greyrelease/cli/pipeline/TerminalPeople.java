@@ -31,7 +31,7 @@ record TerminalPeople(List<String> approvers, boolean yes) implements ApproverDi
     }
 
     static boolean names(List<String> approvers, String person) {
-        return approvers.stream().anyMatch(each -> new Approver(each).is(person, List.of()));
+        return approvers.stream().anyMatch(each -> new Approver(each).matches(person, List.of()));
     }
 
     @Override

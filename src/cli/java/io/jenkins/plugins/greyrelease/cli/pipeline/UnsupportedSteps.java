@@ -43,7 +43,7 @@ final class UnsupportedSteps {
     private static final String CHECKOUT = "checkout";
     private static final String CREDENTIALS = "credentials";
 
-    private static final String WHY =
+    private static final String REJECTION_MESSAGE =
             "only a Jenkins can do that, and it is not pretended here. Run the pipeline there,"
                     + " take the step out, or leave it out of this run: --skip ";
 
@@ -56,16 +56,16 @@ final class UnsupportedSteps {
      * @param skipped the names of steps to skip, which may include steps of unknown Jenkins plugins
      * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException if a step must not be skipped
      */
-    static StepRegistry refuse(StepRegistry all, List<String> skipped) {
+    static StepRegistry reject(StepRegistry all, List<String> skipped) {
         Problems problems = new Problems();
         StepRegistry known = all.assumingNothing();
-        for (String name :
-                Stream.concat(STEPS.stream(), CommonSteps.outside().stream()).toList()) {
+        for (String name : Stream.concat(STEPS.stream(), CommonSteps.externalStepNames().stream())
+                .toList()) {
             StepHandler step = all.find(name).orElseThrow(() -> new IllegalStateException("no step " + name));
-            known = known.with(new Refused(step.spec().refused(WHY + "'" + name + "'")));
+            known = known.with(new Refused(step.spec().refused(REJECTION_MESSAGE + "'" + name + "'")));
         }
         known = known.with(
-                new OwnFiles(all.find(CHECKOUT).orElseThrow().spec().refused(WHY + CHECKOUT)),
+                new OwnFiles(all.find(CHECKOUT).orElseThrow().spec().refused(REJECTION_MESSAGE + CHECKOUT)),
                 new Refused(CallSpec.step(CREDENTIALS)
                         .anyParameters()
                         .refused("only a Jenkins has credentials; set the variable where grey runs, and take it out")));
@@ -75,9 +75,9 @@ final class UnsupportedSteps {
             boolean runs = known.find(name)
                     .filter(step -> step.spec().refusal().isEmpty())
                     .isPresent();
-            boolean ours =
+            boolean isGreyStep =
                     StepCatalog.all().stream().anyMatch(step -> step.name().equals(name));
-            if (runs || ours || name.equals(CREDENTIALS)) {
+            if (runs || isGreyStep || name.equals(CREDENTIALS)) {
                 problems.bad("--skip", name, "is not left out: what comes after it rests on it");
             } else {
                 known = known.with(
@@ -95,7 +95,7 @@ final class UnsupportedSteps {
                 .withOptionalBlock();
     }
 
-    private static UsageError refusal(StepContext context, CallSpec spec) {
+    private static UsageError rejection(StepContext context, CallSpec spec) {
         return new UsageError(
                 context.position(), spec.name() + ": " + spec.refusal().orElseThrow());
     }
@@ -104,7 +104,7 @@ final class UnsupportedSteps {
     record Refused(CallSpec spec) implements StepHandler {
         @Override
         public void start(StepContext context, Map<String, Object> args, StepBody body) {
-            throw refusal(context, spec);
+            throw rejection(context, spec);
         }
     }
 
@@ -117,7 +117,7 @@ final class UnsupportedSteps {
         public void start(StepContext context, Map<String, Object> args, StepBody body) {
             boolean own = args.get("scm") instanceof Map<?, ?> scm && "scm".equals(scm.get(Symbols.KIND));
             if (!own) {
-                throw refusal(context, spec);
+                throw rejection(context, spec);
             }
             context.log("nothing is checked out: the files are those of "
                     + context.build().workspace().root() + " as they are");
@@ -125,8 +125,8 @@ final class UnsupportedSteps {
         }
 
         /** Returns the variables that Jenkins sets for a checkout, as far as the local directory provides them. */
-        private static Map<String, String> revision(Path folder) {
-            Checkout git = Checkout.of(folder);
+        private static Map<String, String> revision(Path directory) {
+            Checkout git = Checkout.of(directory);
             Map<String, String> known = new TreeMap<>(Map.of("GIT_COMMIT", git.revision(), "GIT_URL", git.source()));
             known.values().removeIf(String::isEmpty);
             return known;

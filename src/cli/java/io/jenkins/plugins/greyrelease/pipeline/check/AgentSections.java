@@ -70,9 +70,9 @@ final class AgentSections {
         }
         Section kind = kinds.get(0);
         if (!KINDS.contains(kind.name())) {
-            boolean wrong = !steps.assumes()
+            boolean isError = !steps.assumes()
                     || ProcessNames.misspelled(kind.name(), KINDS).isPresent();
-            if (wrong) {
+            if (isError) {
                 problems.add(kind.call(), Section.unknown("agent", kind.name(), KINDS));
             }
         }
@@ -119,10 +119,10 @@ final class AgentSections {
     private Map<String, Expression> details(Section kind) {
         Map<String, Expression> details = new LinkedHashMap<>();
         String sole = SOLE.getOrDefault(kind.name(), "inheritFrom");
-        boolean alone = !kind.arguments().isEmpty()
+        boolean hasSoleArgument = !kind.arguments().isEmpty()
                 && !(kind.arguments().get(0) instanceof MapExpression)
                 && !"true".equals(kind.arguments().get(0).getText());
-        if (alone) {
+        if (hasSoleArgument) {
             details.put(sole, kind.arguments().get(0));
         }
         if (!kind.arguments().isEmpty() && kind.arguments().get(0) instanceof MapExpression map) {

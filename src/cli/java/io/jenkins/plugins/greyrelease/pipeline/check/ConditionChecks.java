@@ -61,15 +61,15 @@ final class ConditionChecks {
     }
 
     private List<Section> read(ClosureExpression block, String where) {
-        List<Section> good = new ArrayList<>();
+        List<Section> valid = new ArrayList<>();
         for (Section part : Section.all(block, where, problems)) {
             if (KNOWN.contains(part.name())) {
-                good.add(part);
+                valid.add(part);
             } else {
                 problems.add(part.call(), Section.unknown(where, part.name(), KNOWN));
             }
         }
-        return good;
+        return valid;
     }
 
     private Expression condition(Section part) {

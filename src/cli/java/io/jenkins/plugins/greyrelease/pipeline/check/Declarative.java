@@ -37,7 +37,7 @@ final class Declarative {
     private final ClassNode script;
     private final Directives directives;
     private final ScriptProblems problems;
-    private int methods;
+    private int methodCount;
 
     Declarative(ClassNode script, StepRegistry steps, ScriptProblems problems) {
         this.script = script;
@@ -51,7 +51,7 @@ final class Declarative {
             if (method.getCode() instanceof BlockStatement code) {
                 boolean body = method.getName().equals("run") && method.getParameters().length == 0;
                 boolean locals = !body || code.getStatements().stream().anyMatch(Declarative::declaresVariable);
-                translate(code, locals ? UnaryOperator.identity() : this::method);
+                translate(code, locals ? UnaryOperator.identity() : this::extractMethod);
                 code.visit(new Nested(!body));
             }
         }
@@ -105,8 +105,8 @@ final class Declarative {
                 && declaration.getAnnotations().isEmpty();
     }
 
-    private Expression method(Expression value) {
-        String name = "__stage" + ++methods;
+    private Expression extractMethod(Expression value) {
+        String name = "__stage" + ++methodCount;
         BlockStatement code =
                 new BlockStatement(new ArrayList<>(List.of(new ReturnStatement(value))), new VariableScope());
         script.addMethod(

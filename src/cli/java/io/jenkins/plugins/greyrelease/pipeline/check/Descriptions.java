@@ -34,7 +34,7 @@ final class Descriptions {
     }
 
     /** Marks the symbol calls among the arguments of a call. */
-    void among(MethodCallExpression call, String name) {
+    void markArguments(MethodCallExpression call, String name) {
         if (!steps.assumes()) {
             return;
         }
@@ -67,10 +67,10 @@ final class Descriptions {
             list.getExpressions().forEach(this::mark);
         } else if (value instanceof MapExpression map) {
             map.getMapEntryExpressions().forEach(entry -> mark(entry.getValueExpression()));
-        } else if (value instanceof TernaryExpression either) {
-            mark(either.getTrueExpression());
-            mark(either.getFalseExpression());
-        } else if (value instanceof MethodCallExpression call && describes(call)) {
+        } else if (value instanceof TernaryExpression ternary) {
+            mark(ternary.getTrueExpression());
+            mark(ternary.getFalseExpression());
+        } else if (value instanceof MethodCallExpression call && isSymbolCall(call)) {
             String name = call.getMethodAsString();
             ProcessNames.misspelled(name, Symbols.ALL)
                     .ifPresent(meant ->
@@ -82,7 +82,7 @@ final class Descriptions {
         }
     }
 
-    private boolean describes(MethodCallExpression call) {
+    private boolean isSymbolCall(MethodCallExpression call) {
         String name = call.getMethodAsString();
         return call.isImplicitThis()
                 && name != null

@@ -133,7 +133,7 @@ final class Directives {
         }
         return SyntaxTrees.map(Map.of(
                 "name",
-                SyntaxTrees.constant(answer(arguments)),
+                SyntaxTrees.constant(resultVariable(arguments)),
                 "ask",
                 SyntaxTrees.lazy(SyntaxTrees.call("input", List.of(SyntaxTrees.map(arguments)), section.call()))));
     }
@@ -141,7 +141,7 @@ final class Directives {
     /**
      * The name of the variable that receives a single input value. Multiple values are returned with their own names.
      */
-    private static String answer(Map<String, Expression> arguments) {
+    private static String resultVariable(Map<String, Expression> arguments) {
         if (arguments.containsKey("submitterParameter")) {
             return arguments.get("submitterParameter").getText();
         }

@@ -77,7 +77,7 @@ final class EnvironmentSection {
         }
         steps.find(CREDENTIALS)
                 .flatMap(step -> step.spec().refusal())
-                .ifPresent(why -> problems.add(value, CREDENTIALS + ": " + why));
+                .ifPresent(reason -> problems.add(value, CREDENTIALS + ": " + reason));
         return SyntaxTrees.map(Map.of(
                 HiddenCalls.CREDENTIALS,
                 SyntaxTrees.arguments((MethodCallExpression) value).get(0)));
@@ -104,15 +104,15 @@ final class EnvironmentSection {
         return ordered;
     }
 
-    private static void add(String name, Map<String, Expression> values, Set<String> ordered, Set<String> under) {
-        if (ordered.contains(name) || !under.add(name)) {
+    private static void add(String name, Map<String, Expression> values, Set<String> ordered, Set<String> visited) {
+        if (ordered.contains(name) || !visited.add(name)) {
             return;
         }
         Mentioned mentioned = new Mentioned();
         values.get(name).visit(mentioned);
         mentioned.names.stream()
                 .filter(other -> values.containsKey(other) && !other.equals(name))
-                .forEach(other -> add(other, values, ordered, under));
+                .forEach(other -> add(other, values, ordered, visited));
         ordered.add(name);
     }
 

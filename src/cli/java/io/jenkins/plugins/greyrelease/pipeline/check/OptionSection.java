@@ -19,7 +19,7 @@ final class OptionSection {
             Set.of("skipDefaultCheckout", "skipStagesAfterUnstable", "parallelsAlwaysFailFast");
 
     /** Job properties that have no effect here. */
-    private static final Set<String> OF_THE_JOB = Set.of(
+    private static final Set<String> JOB_PROPERTIES = Set.of(
             "ansiColor",
             "buildDiscarder",
             "checkoutToSubdirectory",
@@ -80,7 +80,7 @@ final class OptionSection {
                 }
             } else if (isBlockStep(option.name())) {
                 wrappers.add(SyntaxTrees.wrapper(option.name(), option.arguments(), option.call()));
-            } else if (!OF_THE_JOB.contains(option.name())) {
+            } else if (!JOB_PROPERTIES.contains(option.name())) {
                 Optional<String> problem = unknown(option.name());
                 problem.ifPresent(text -> problems.add(option.call(), text));
                 // Treat an unknown option as a step with a block, so that it is assumed and reported like any other
@@ -99,12 +99,12 @@ final class OptionSection {
     }
 
     private Optional<String> unknown(String name) {
-        Set<String> all = new TreeSet<>(OF_THE_JOB);
+        Set<String> all = new TreeSet<>(JOB_PROPERTIES);
         all.addAll(FLAGS);
         all.addAll(Set.of("timeout", "retry", "lock", "timestamps"));
         if (steps.assumes()) {
             return ProcessNames.misspelled(name, all)
-                    .map(meant -> "no option '" + name + "'; did you mean '" + meant + "'?");
+                    .map(suggestion -> "no option '" + name + "'; did you mean '" + suggestion + "'?");
         }
         return Optional.of("no option '" + name + "'" + ProcessNames.hint(name, all) + " (allowed: "
                 + String.join(", ", all) + ")");

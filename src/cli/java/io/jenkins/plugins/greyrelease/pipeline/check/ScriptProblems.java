@@ -21,7 +21,7 @@ final class ScriptProblems {
     }
 
     /** Returns a collector for the same file whose problems are discarded. */
-    ScriptProblems unheard() {
+    ScriptProblems discarding() {
         return new ScriptProblems(file);
     }
 

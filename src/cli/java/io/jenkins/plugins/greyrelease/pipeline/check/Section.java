@@ -35,7 +35,7 @@ record Section(String name, List<Expression> arguments, Optional<ClosureExpressi
     /** Returns the entries with allowed names. Each name may occur only once, except for {@code many}. */
     static List<Section> known(
             ClosureExpression block, String where, Set<String> allowed, String many, ScriptProblems problems) {
-        List<Section> good = new ArrayList<>();
+        List<Section> valid = new ArrayList<>();
         Set<String> seen = new LinkedHashSet<>();
         for (Section section : all(block, where, problems)) {
             if (!allowed.contains(section.name)) {
@@ -43,10 +43,10 @@ record Section(String name, List<Expression> arguments, Optional<ClosureExpressi
             } else if (!seen.add(section.name) && !section.name.equals(many)) {
                 problems.add(section.call, "'" + section.name + "' occurs twice in " + where);
             } else {
-                good.add(section);
+                valid.add(section);
             }
         }
-        return good;
+        return valid;
     }
 
     /** Returns entries of any name. There must be at least one, and each name may occur only once. */

@@ -87,7 +87,7 @@ public final class SourceCheck extends CompilationCustomizer {
         names.addAll(declared.names());
         names.add(HiddenCalls.DECLARATIVE);
         type.getMethods().forEach(method -> names.add(method.getName()));
-        StepChecks checks = new StepChecks(steps, names, declared.delegates() ? problems.unheard() : problems);
+        StepChecks checks = new StepChecks(steps, names, declared.delegates() ? problems.discarding() : problems);
         for (MethodNode method : type.getMethods()) {
             if (method.getCode() != null) {
                 method.getCode().visit(checks);

@@ -65,7 +65,7 @@ final class StepChecks extends CodeVisitorSupport {
         // Calls that the compiler generates have no source position.
         if (own && call.getLineNumber() > 0 && !declared.contains(name) && !name.startsWith(HiddenCalls.DESCRIPTION)) {
             check(call, name);
-            descriptions.among(call, name);
+            descriptions.markArguments(call, name);
         }
         if (own || name == null || TRANSPARENT.contains(name)) {
             super.visitMethodCallExpression(call);
@@ -80,8 +80,8 @@ final class StepChecks extends CodeVisitorSupport {
     private void check(MethodCallExpression call, String name) {
         Optional<CallSpec> spec = steps.find(name).map(handler -> handler.spec());
         if (spec.isPresent()) {
-            spec.get().refusal().ifPresent(why -> problems.add(call, name + ": " + why));
-            if (isReadBefore(call, name)) {
+            spec.get().refusal().ifPresent(reason -> problems.add(call, name + ": " + reason));
+            if (isValidatedBeforeRun(call, name)) {
                 parameters(call, spec.get());
             }
             if (steps.assumes() && call.getNodeMetaData(Directives.STEP) != null) {
@@ -109,7 +109,7 @@ final class StepChecks extends CodeVisitorSupport {
      * Whether the call is validated before the run. Jenkins validates the steps of a Declarative Pipeline up front, and
      * other code only when it is reached.
      */
-    private boolean isReadBefore(MethodCallExpression call, String name) {
+    private boolean isValidatedBeforeRun(MethodCallExpression call, String name) {
         return !steps.assumes()
                 || call.getNodeMetaData(Directives.STEP) != null
                 || StepCatalog.named(name).isPresent();
@@ -117,8 +117,8 @@ final class StepChecks extends CodeVisitorSupport {
 
     private Optional<String> unknown(String name, Set<String> known) {
         return steps.assumes()
-                ? StepTypos.meant(name, known)
-                        .filter(meant -> StepCatalog.named(meant).isPresent())
+                ? StepTypos.suggestion(name, known)
+                        .filter(suggestion -> StepCatalog.named(suggestion).isPresent())
                         .map(meant -> "no step '" + name + "'; did you mean '" + meant + "'?")
                 : Optional.of("no step '" + name + "'"
                         + ProcessNames.nearest(name, known)
@@ -147,13 +147,14 @@ final class StepChecks extends CodeVisitorSupport {
         }
         boolean text = constant.getValue() instanceof String;
         boolean other = constant.getValue() instanceof Integer || constant.getValue() instanceof Boolean;
-        boolean wantsText = param.type() == CallSpec.Type.STRING || spec.name().equals("echo");
-        boolean wantsNumber = param.type() == CallSpec.Type.INTEGER || param.type() == CallSpec.Type.NUMBER;
-        if ((wantsText && other) || (wantsNumber && text)) {
+        boolean expectsString =
+                param.type() == CallSpec.Type.STRING || spec.name().equals("echo");
+        boolean expectsNumber = param.type() == CallSpec.Type.INTEGER || param.type() == CallSpec.Type.NUMBER;
+        if ((expectsString && other) || (expectsNumber && text)) {
             problems.add(
                     given,
                     spec.name() + ": '" + name + "' must be "
-                            + (wantsText ? "a text in quotes" : "a number without quotes") + ", got "
+                            + (expectsString ? "a text in quotes" : "a number without quotes") + ", got "
                             + (text ? "'" + constant.getValue() + "'" : constant.getValue()));
         }
     }

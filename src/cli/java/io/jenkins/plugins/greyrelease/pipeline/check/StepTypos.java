@@ -18,7 +18,7 @@ public final class StepTypos {
      *
      * @param known steps, and names that the script declares
      */
-    public static Optional<String> meant(String name, Collection<String> known) {
+    public static Optional<String> suggestion(String name, Collection<String> known) {
         if (known.contains(name)) {
             return Optional.empty();
         }

@@ -32,7 +32,7 @@ final class SyntaxTrees {
     private static final String BODY = "__body";
 
     /** The CPS transformation allows at most 250 items in a list literal. */
-    private static final int MOST_ITEMS = 200;
+    private static final int MAX_ITEMS = 200;
 
     private SyntaxTrees() {}
 
@@ -101,11 +101,11 @@ final class SyntaxTrees {
     /** A list literal, or a concatenation of several if the list is too long for the CPS transformation. */
     static Expression list(List<? extends Expression> items) {
         ListExpression list = new ListExpression();
-        items.stream().limit(MOST_ITEMS).forEach(list::addExpression);
-        return items.size() <= MOST_ITEMS
+        items.stream().limit(MAX_ITEMS).forEach(list::addExpression);
+        return items.size() <= MAX_ITEMS
                 ? list
                 : new BinaryExpression(
-                        list, Token.newSymbol(Types.PLUS, -1, -1), list(items.subList(MOST_ITEMS, items.size())));
+                        list, Token.newSymbol(Types.PLUS, -1, -1), list(items.subList(MAX_ITEMS, items.size())));
     }
 
     /** A call without a receiver, at the source position of {@code at}. */

@@ -33,13 +33,13 @@ public final class Truth extends CodeVisitorSupport {
 
     @Override
     public void visitIfElse(IfStatement statement) {
-        statement.setBooleanExpression(seen(statement.getBooleanExpression()));
+        statement.setBooleanExpression(instrumented(statement.getBooleanExpression()));
         super.visitIfElse(statement);
     }
 
     @Override
     public void visitWhileLoop(WhileStatement loop) {
-        loop.setBooleanExpression(seen(loop.getBooleanExpression()));
+        loop.setBooleanExpression(instrumented(loop.getBooleanExpression()));
         super.visitWhileLoop(loop);
     }
 
@@ -72,7 +72,7 @@ public final class Truth extends CodeVisitorSupport {
                         .contains(binary.getOperation().getType());
     }
 
-    private static BooleanExpression seen(BooleanExpression condition) {
+    private static BooleanExpression instrumented(BooleanExpression condition) {
         return located(new BooleanExpression(operand(condition.getExpression())), condition);
     }
 
@@ -81,7 +81,7 @@ public final class Truth extends CodeVisitorSupport {
         if (expression instanceof TernaryExpression choice && !(choice instanceof ElvisOperatorExpression)) {
             return located(
                     new TernaryExpression(
-                            seen(choice.getBooleanExpression()),
+                            instrumented(choice.getBooleanExpression()),
                             value(choice.getTrueExpression()),
                             value(choice.getFalseExpression())),
                     choice);
@@ -103,8 +103,8 @@ public final class Truth extends CodeVisitorSupport {
                 value);
     }
 
-    private static <T extends Expression> T located(T made, Expression at) {
-        made.setSourcePosition(at);
-        return made;
+    private static <T extends Expression> T located(T expression, Expression at) {
+        expression.setSourcePosition(at);
+        return expression;
     }
 }

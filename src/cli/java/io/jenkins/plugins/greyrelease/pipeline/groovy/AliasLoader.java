@@ -37,7 +37,7 @@ final class AliasLoader extends GroovyClassLoader {
      * Matches Jenkins class names. It excludes constants, because the compiler also looks up names such as
      * {@code hudson.model.Result.FAILURE}.
      */
-    private static final Pattern OF_JENKINS =
+    private static final Pattern JENKINS_CLASS =
             Pattern.compile("(([a-z]\\w*\\.)*(hudson|jenkins)|org\\.jenkinsci|com\\.cloudbees|org\\.csanchez)"
                     + "\\.([a-z][A-Za-z0-9_]*\\.)*[A-Z]\\w*[a-z]\\w*([.$][A-Z]\\w*[a-z]\\w*)*");
 
@@ -45,7 +45,7 @@ final class AliasLoader extends GroovyClassLoader {
      * Matches classes of libraries that Jenkins and its plugins bundle. They are assumed if they are not on the class
      * path.
      */
-    private static final Pattern OF_ITS_LIBRARIES =
+    private static final Pattern BUNDLED_LIBRARY_CLASS =
             Pattern.compile("(net\\.sf|org\\.(apache|jvnet|kohsuke|yaml|jfrog|joda|json|springframework|acegisecurity)"
                     + "|com\\.(google|offbytwo|squareup)|javaposse|javax|okhttp3)"
                     + "\\.([a-z][A-Za-z0-9_]*\\.)*[A-Z]\\w*[a-z]\\w*([.$][A-Z]\\w*[a-z]\\w*)*");
@@ -55,20 +55,21 @@ final class AliasLoader extends GroovyClassLoader {
     /**
      * The commonly used classes of {@code hudson.model} and {@code jenkins.model}, which Jenkins imports by default.
      */
-    private static final Pattern SHORT =
+    private static final Pattern DEFAULT_IMPORTS =
             Pattern.compile("(Jenkins|Hudson|Cause|CauseAction|CauseOfInterruption|User|Run|Job"
                     + "|Item|Node|Computer|Executor|ParametersAction|(String|Boolean|Text|Password)ParameterValue"
                     + "|ParameterDefinition|ParametersDefinitionProperty|AbstractBuild|AbstractProject|FreeStyleProject)"
                     + "([.$][A-Z]\\w*[a-z]\\w*)?");
 
     /** Packages that are on the class path although their names match the Jenkins pattern. */
-    private static final List<String> OWN = List.of("com.cloudbees.groovy.", "io.jenkins.plugins.greyrelease.");
+    private static final List<String> AVAILABLE_PACKAGES =
+            List.of("com.cloudbees.groovy.", "io.jenkins.plugins.greyrelease.");
 
     private final Set<String> imported = new TreeSet<>();
     private final Set<String> packages = new TreeSet<>();
     private final Set<String> libraryPackages = new TreeSet<>();
     private final Set<String> libraryClasses = new TreeSet<>();
-    private boolean jenkins;
+    private boolean assumesJenkins;
 
     AliasLoader(ClassLoader parent, CompilerConfiguration configuration) {
         super(parent, configuration);
@@ -76,7 +77,7 @@ final class AliasLoader extends GroovyClassLoader {
 
     /** Assumes that the classes of Jenkins and its plugins exist. */
     void assumeJenkins() {
-        jenkins = true;
+        assumesJenkins = true;
     }
 
     /**
@@ -85,7 +86,7 @@ final class AliasLoader extends GroovyClassLoader {
      * @param library whether a missing shared library might provide the class
      */
     void imported(String name, boolean library) {
-        if (library || (jenkins && OF_JENKINS.matcher(name).matches())) {
+        if (library || (assumesJenkins && JENKINS_CLASS.matcher(name).matches())) {
             imported.add(name);
         }
     }
@@ -114,10 +115,11 @@ final class AliasLoader extends GroovyClassLoader {
 
     /** Whether the class is always assumed. Jenkins' own classes are never used, even if they are on the class path. */
     private boolean isOnlyInJenkins(String name) {
-        return jenkins
-                && OWN.stream().noneMatch(name::startsWith)
+        return assumesJenkins
+                && AVAILABLE_PACKAGES.stream().noneMatch(name::startsWith)
                 && (isOfJenkins(name)
-                        || (imported.contains(name) && OF_JENKINS.matcher(name).matches()));
+                        || (imported.contains(name)
+                                && JENKINS_CLASS.matcher(name).matches()));
     }
 
     private static ClassNodeResolver.LookupResult assumed(String name) {
@@ -129,9 +131,10 @@ final class AliasLoader extends GroovyClassLoader {
         return packages.stream()
                 .filter(name::startsWith)
                 .findFirst()
-                .map(all -> SHORT.matcher(name.substring(all.length())).matches())
-                .orElseGet(() -> OF_JENKINS.matcher(name).matches()
-                        || SHORT.matcher(name).matches());
+                .map(all ->
+                        DEFAULT_IMPORTS.matcher(name.substring(all.length())).matches())
+                .orElseGet(() -> JENKINS_CLASS.matcher(name).matches()
+                        || DEFAULT_IMPORTS.matcher(name).matches());
     }
 
     @Override
@@ -154,9 +157,10 @@ final class AliasLoader extends GroovyClassLoader {
                 }
                 // Jenkins has both versions of Commons Lang, and the methods that scripts call exist in both.
                 String real = name.startsWith(LANG) ? name.replace(".lang.", ".lang3.") : name;
-                LookupResult there = super.findClassNode(real, compilation);
-                boolean library = jenkins && OF_ITS_LIBRARIES.matcher(name).matches();
-                return there == null && (library || imported.contains(name)) ? assumed(name) : there;
+                LookupResult found = super.findClassNode(real, compilation);
+                boolean library =
+                        assumesJenkins && BUNDLED_LIBRARY_CLASS.matcher(name).matches();
+                return found == null && (library || imported.contains(name)) ? assumed(name) : found;
             }
         });
         return unit;

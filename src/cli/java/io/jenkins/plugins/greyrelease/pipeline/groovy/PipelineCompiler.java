@@ -83,49 +83,49 @@ public final class PipelineCompiler {
     /**
      * Lets scripts use the classes whose sources are under a directory.
      *
-     * @param shownAs the directory's name in messages
+     * @param displayName the directory's name in messages
      */
-    public void addSources(Path folder, String shownAs) {
-        if (!Files.isDirectory(folder)) {
+    public void addSources(Path directory, String displayName) {
+        if (!Files.isDirectory(directory)) {
             return;
         }
         try {
-            FolderSearch.in(folder, f -> f.toString().endsWith(".groovy")).forEach(f -> {
-                String path = folder.relativize(f).toString();
-                addSource(f, shownAs + "/" + path);
+            FolderSearch.in(directory, f -> f.toString().endsWith(".groovy")).forEach(f -> {
+                String path = directory.relativize(f).toString();
+                addSource(f, displayName + "/" + path);
                 loader.addLibraryClass(path.replaceFirst("\\.groovy$", "").replace(File.separatorChar, '.'));
             });
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot list " + folder + ": " + e.getMessage(), e);
+            throw new UncheckedIOException("cannot list " + directory + ": " + e.getMessage(), e);
         }
-        loader.addClasspath(folder.toString());
+        loader.addClasspath(directory.toString());
     }
 
-    private void addSource(Path file, String shownAs) {
+    private void addSource(Path file, String displayName) {
         try {
             if (!TextDecoder.isPlain(Files.readAllBytes(file))) {
                 throw new UsageError(
-                        new Position(shownAs, 1, 1),
+                        new Position(displayName, 1, 1),
                         "is in UTF-16, or begins with a byte-order mark, which Groovy takes for a part of the first"
                                 + " word, here and in Jenkins; save the file as UTF-8 without a mark");
             }
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + file + ": " + e.getMessage(), e);
         }
-        places.show(String.valueOf(file.getFileName()), shownAs);
+        places.show(String.valueOf(file.getFileName()), displayName);
     }
 
     /**
      * Compiles a script.
      *
-     * @param shownAs the script's name in messages
+     * @param displayName the script's name in messages
      * @throws UsageError on the first syntax error
      */
-    public Class<? extends Script> compile(String text, String shownAs) {
+    public Class<? extends Script> compile(String text, String displayName) {
         String name = compiled++ == 0 ? "WorkflowScript" : "WorkflowScript" + compiled;
-        places.show(name, shownAs);
+        places.show(name, displayName);
         Class<?> type =
-                parse(() -> loader.parseClass(new GroovyCodeSource(text, name, "/groovy/shell"), false), shownAs);
+                parse(() -> loader.parseClass(new GroovyCodeSource(text, name, "/groovy/shell"), false), displayName);
         return type.asSubclass(Script.class);
     }
 
@@ -135,7 +135,7 @@ public final class PipelineCompiler {
         return parse(() -> loader.parseClass(source, false), name).asSubclass(Script.class);
     }
 
-    private <T> T parse(Supplier<T> work, String shownAs) {
+    private <T> T parse(Supplier<T> work, String displayName) {
         try {
             return work.get();
         } catch (MultipleCompilationErrorsException e) {
@@ -143,9 +143,9 @@ public final class PipelineCompiler {
             if (own instanceof UsageError) {
                 throw (UsageError) own;
             }
-            throw firstError(e, shownAs);
+            throw firstError(e, displayName);
         } catch (CompilationFailedException e) {
-            throw new UsageError(new Position(shownAs, 0, 0), e.getMessage());
+            throw new UsageError(new Position(displayName, 0, 0), e.getMessage());
         }
     }
 
@@ -153,7 +153,7 @@ public final class PipelineCompiler {
         return e.getErrorCollector().getException(0);
     }
 
-    private UsageError firstError(MultipleCompilationErrorsException e, String shownAs) {
+    private UsageError firstError(MultipleCompilationErrorsException e, String displayName) {
         for (Object message : e.getErrorCollector().getErrors()) {
             if (message instanceof SyntaxErrorMessage) {
                 SyntaxException cause = ((SyntaxErrorMessage) message).getCause();
@@ -162,7 +162,7 @@ public final class PipelineCompiler {
                 return new UsageError(at, cause.getOriginalMessage().strip());
             }
         }
-        return new UsageError(new Position(shownAs, 0, 0), e.getMessage());
+        return new UsageError(new Position(displayName, 0, 0), e.getMessage());
     }
 
     private static String lastPart(String locator) {

@@ -9,7 +9,7 @@ import io.jenkins.plugins.greyrelease.pipeline.spi.StepFailure;
 public final class Safepoints {
 
     /** More passes than any reasonable script makes between two steps. */
-    static final int MOST = 500_000;
+    static final int MAX_PASSES = 500_000;
 
     private static final ThreadLocal<int[]> PASSED = ThreadLocal.withInitial(() -> new int[1]);
 
@@ -18,9 +18,10 @@ public final class Safepoints {
     /** Counts one pass; for compiled scripts only. */
     public static void pass() {
         int[] passed = PASSED.get();
-        if (++passed[0] > MOST) {
+        if (++passed[0] > MAX_PASSES) {
             passed[0] = 0;
-            throw new StepFailure("this loop went round " + MOST + " times without calling a step: it would never end");
+            throw new StepFailure(
+                    "this loop went round " + MAX_PASSES + " times without calling a step: it would never end");
         }
     }
 

@@ -16,30 +16,30 @@ import java.util.TreeMap;
 public final class SourcePlaces {
 
     private static final int LINE_BITS = 20;
-    private static final int MOST_COLUMNS = (1 << (31 - LINE_BITS)) - 1;
+    private static final int MAX_COLUMN = (1 << (31 - LINE_BITS)) - 1;
 
-    private final Map<String, String> shownNames = new TreeMap<>();
+    private final Map<String, String> displayNames = new TreeMap<>();
 
     /** Sets the display name of the source that is compiled as {@code file}. */
-    void show(String file, String as) {
-        shownNames.put(file, as);
+    void show(String file, String displayName) {
+        displayNames.put(file, displayName);
     }
 
     /** Returns the display name of the source that is compiled as {@code file}. */
     public String shown(String file) {
-        return shownNames.getOrDefault(file, file);
+        return displayNames.getOrDefault(file, file);
     }
 
     /** Line and column in one number; columns beyond 2047 become 2047. */
     static int encode(int line, int column) {
-        return line <= 0 ? line : line | Math.min(Math.max(column, 0), MOST_COLUMNS) << LINE_BITS;
+        return line <= 0 ? line : line | Math.min(Math.max(column, 0), MAX_COLUMN) << LINE_BITS;
     }
 
     /** The innermost position in a registered source. */
     public Optional<Position> innermost(List<StackTraceElement> trace) {
         return trace.stream()
                 .filter(e ->
-                        e.getFileName() != null && shownNames.containsKey(e.getFileName()) && e.getLineNumber() > 0)
+                        e.getFileName() != null && displayNames.containsKey(e.getFileName()) && e.getLineNumber() > 0)
                 .findFirst()
                 .map(this::decode);
     }
@@ -52,6 +52,6 @@ public final class SourcePlaces {
 
     private Position decode(StackTraceElement e) {
         int line = e.getLineNumber() & ((1 << LINE_BITS) - 1);
-        return new Position(shownNames.get(e.getFileName()), line, e.getLineNumber() >>> LINE_BITS);
+        return new Position(displayNames.get(e.getFileName()), line, e.getLineNumber() >>> LINE_BITS);
     }
 }

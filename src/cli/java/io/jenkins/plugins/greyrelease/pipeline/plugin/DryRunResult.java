@@ -22,19 +22,19 @@ public final class DryRunResult {
      * The result of a call, as far as it follows from the arguments. Image names have no registry yet.
      *
      * @param step the step name
-     * @param given the validated arguments
+     * @param arguments the validated arguments
      */
-    public static Object of(String step, Map<String, Object> given) {
+    public static Object of(String step, Map<String, Object> arguments) {
         if (step.equals(StepCatalog.BUILD_IMAGE.name())) {
-            return given.get("app") + ":" + given.get("tag");
+            return arguments.get("app") + ":" + arguments.get("tag");
         } else if (step.equals(StepCatalog.BUILD_BASE_IMAGE.name())) {
-            return given.get("type") + ":" + given.get("tag");
+            return arguments.get("type") + ":" + arguments.get("tag");
         }
         Map<String, Object> result = new TreeMap<>(Map.of("outcome", "released", "approved", true));
         if (step.equals(StepCatalog.HARBOR_SYNC.name())) {
-            Object to = given.getOrDefault("to", List.of());
+            Object to = arguments.getOrDefault("to", List.of());
             (to instanceof List<?> several ? several : List.of(to))
-                    .forEach(registry -> result.put(registry.toString(), given.get("image")));
+                    .forEach(registry -> result.put(registry.toString(), arguments.get("image")));
         }
         LISTS.getOrDefault(step, List.of()).forEach(list -> result.put(list, List.of()));
         return result;

@@ -73,9 +73,9 @@ public abstract class PluginStep implements StepHandler {
     }
 
     /** Ends the host's call with the outcome of its work, or with the exception that the work threw. */
-    static void end(StepHost host, StepOutcome outcome, Throwable broken) {
-        if (broken != null) {
-            fail(host.context(), broken);
+    static void end(StepHost host, StepOutcome outcome, Throwable failure) {
+        if (failure != null) {
+            fail(host.context(), failure);
         } else {
             host.ended(outcome);
             end(host.context(), outcome, host.lastFailure());
@@ -87,6 +87,6 @@ public abstract class PluginStep implements StepHandler {
         Throwable cause = Causes.of(failure);
         StepOutcome.Status status = StepOutcome.Status.of(cause);
         // Jenkins reports these as an AbortException, which a Jenkinsfile may catch by that name.
-        context.fail(status == StepOutcome.Status.FAILURE ? cause : new StepFailure(Causes.words(cause), status));
+        context.fail(status == StepOutcome.Status.FAILURE ? cause : new StepFailure(Causes.describe(cause), status));
     }
 }

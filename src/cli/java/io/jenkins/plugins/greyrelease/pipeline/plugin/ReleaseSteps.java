@@ -54,7 +54,7 @@ final class ReleaseSteps {
                                     if (ReleaseRequest.isNew(step)) {
                                         BuildReleases.of(context).add(run);
                                     }
-                                    host.releases(run.spec());
+                                    host.beforeRelease(run.spec());
                                     run(context, host, run);
                                 }
                             },
@@ -78,9 +78,9 @@ final class ReleaseSteps {
             });
             host.approve(args)
                     .whenCompleteAsync(
-                            (outcome, broken) -> {
-                                if (broken != null) {
-                                    fail(context, broken);
+                            (outcome, failure) -> {
+                                if (failure != null) {
+                                    fail(context, failure);
                                 } else {
                                     end(context, outcome, Optional.ofNullable(stopped.get()));
                                 }
@@ -93,6 +93,6 @@ final class ReleaseSteps {
         context.onStop(interruption -> run.abort(StopCauses.nounOrSame(interruption.getMessage())));
         CompletableFuture.completedFuture(run)
                 .thenCompose(ReleaseRun::start)
-                .whenCompleteAsync((outcome, broken) -> PluginStep.end(host, outcome, broken), host.pipeline());
+                .whenCompleteAsync((outcome, failure) -> PluginStep.end(host, outcome, failure), host.pipeline());
     }
 }

@@ -95,7 +95,7 @@ public abstract class StepHost implements StepEnvironment, ApprovalHost {
     }
 
     @Override
-    public final Optional<Release> surrounding() {
+    public final Optional<Release> enclosingRelease() {
         return batch().flatMap(batch -> release(batch.release()));
     }
 
@@ -108,16 +108,16 @@ public abstract class StepHost implements StepEnvironment, ApprovalHost {
     protected abstract Executor pipeline();
 
     /** Called before a release starts, once all arguments are known. */
-    protected void releases(ReleaseSpec spec) {
+    protected void beforeRelease(ReleaseSpec spec) {
         // Optional hook.
     }
 
     /** Called before a task other than a release starts, after its arguments were validated. */
-    protected void begins() {
+    protected void beforeTask() {
         // Optional hook.
     }
 
-    /** Starts the task. Called after {@link #begins}. */
+    /** Starts the task. Called after {@link #beforeTask}. */
     protected CompletableFuture<StepOutcome> start(TaskRunner work) {
         return work.start();
     }
@@ -127,7 +127,7 @@ public abstract class StepHost implements StepEnvironment, ApprovalHost {
      *
      * @throws io.jenkins.plugins.greyrelease.step.RefusedException if this host does not support these arguments
      */
-    protected void approves(ManualApprovalArgs args) {
+    protected void beforeApproval(ManualApprovalArgs args) {
         // Optional hook.
     }
 
@@ -137,15 +137,15 @@ public abstract class StepHost implements StepEnvironment, ApprovalHost {
      * @return completes when the approval is decided or {@link #stopped} is called
      */
     final CompletableFuture<StepOutcome> approve(ManualApprovalArgs args) {
-        ApprovalTickets.objection(args, services()).ifPresent(why -> {
-            throw new RefusedException("manualApproval: issue: " + why);
+        ApprovalTickets.validate(args, services()).ifPresent(reason -> {
+            throw new RefusedException("manualApproval: issue: " + reason);
         });
-        approves(args);
+        beforeApproval(args);
         approval = new ApprovalRun(
                 this,
                 args,
-                ApprovalRun.begin(context.id(), args, ballot(), scheduler().now()));
-        tell(ApprovalNotices.asked(run(), approval.approval()));
+                ApprovalRun.create(context.id(), args, ballot(), scheduler().now()));
+        sendNotification(ApprovalNotices.asked(run(), approval.approval()));
         return approval.start();
     }
 
@@ -155,7 +155,7 @@ public abstract class StepHost implements StepEnvironment, ApprovalHost {
         pipeline().execute(() -> {
             try {
                 Futures.pass(approve(ManualApprovalArgs.from(Map.of("message", message))), answer);
-                answer.whenComplete((said, broken) -> {
+                answer.whenComplete((outcome, failure) -> {
                     if (answer.isCancelled()) {
                         pipeline().execute(() -> stopped("nobody waits for the answer"));
                     }
@@ -173,8 +173,8 @@ public abstract class StepHost implements StepEnvironment, ApprovalHost {
     }
 
     /** Withdraws the approval because the run is being stopped. */
-    final void stopped(String why) {
-        approval.withdraw(Message.plain(why));
+    final void stopped(String reason) {
+        approval.withdraw(Message.plain(reason));
     }
 
     /** The release with this id, if it is in progress in this process. */
@@ -187,10 +187,11 @@ public abstract class StepHost implements StepEnvironment, ApprovalHost {
     }
 
     @Override
-    public void kept(Approval record, List<Approval.Note> news) {
-        ApprovalNotices.noted(run(), record, news).forEach(this::tell);
+    public void store(Approval record, List<Approval.Note> newNotes) {
+        ApprovalNotices.noted(run(), record, newNotes).forEach(this::sendNotification);
         if (record.ballot().ofRelease()) {
-            release(record.ballot().release()).ifPresent(release -> release.approval(ApprovalNotes.note(record, news)));
+            release(record.ballot().release())
+                    .ifPresent(release -> release.approval(ApprovalNotes.note(record, newNotes)));
         }
     }
 
@@ -201,7 +202,7 @@ public abstract class StepHost implements StepEnvironment, ApprovalHost {
 
     @Override
     public Optional<Message> warning() {
-        return buildMark().map(mark -> mark.warning(surrounding()));
+        return buildMark().map(mark -> mark.warning(enclosingRelease()));
     }
 
     @Override
@@ -210,7 +211,7 @@ public abstract class StepHost implements StepEnvironment, ApprovalHost {
     }
 
     /** Called after each run of the block. */
-    protected void ran(Map<String, String> environment, BodyResult end) {
+    protected void afterBlock(Map<String, String> environment, BodyResult end) {
         // Optional hook.
     }
 
@@ -251,7 +252,7 @@ public abstract class StepHost implements StepEnvironment, ApprovalHost {
     public CompletableFuture<ConfigFiles> readConfig(String path) {
         String file = Workspace.resolve(context.scope().directory(), path);
         new WrittenFile(context, path).assumeUnchanged();
-        Map<String, byte[]> files = context.build().workspace().files(file, ConfigFiles.BIGGEST + 1);
+        Map<String, byte[]> files = context.build().workspace().files(file, ConfigFiles.MAX_BYTES + 1);
         if (files.isEmpty() && !context.build().workspace().exists(file)) {
             return CompletableFuture.failedFuture(
                     new RefusedException("there is no file or folder '" + path + "' in the workspace"));
@@ -279,7 +280,7 @@ public abstract class StepHost implements StepEnvironment, ApprovalHost {
         StepScope inside = EnclosingBatch.of(environment).map(scope::checking).orElse(scope);
         BodyRun run = context.run(body, inside, label, end -> {
             if (!verdict.isCancelled()) {
-                ran(environment, end);
+                afterBlock(environment, end);
                 verdict.complete(verdict(
                         end, inside == scope ? Optional.empty() : inside.marks().worst()));
             }
@@ -302,7 +303,7 @@ public abstract class StepHost implements StepEnvironment, ApprovalHost {
                     : new Verdict.Unchecked("its block has no step that checks");
         }
         lastFailure = end.failure().get();
-        String reason = Causes.words(lastFailure);
+        String reason = Causes.describe(lastFailure);
         return end.aborted() ? new Verdict.Aborted(reason) : new Verdict.Rejected(reason);
     }
 

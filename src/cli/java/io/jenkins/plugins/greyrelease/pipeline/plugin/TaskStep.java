@@ -31,16 +31,16 @@ final class TaskStep extends PluginStep {
                     .start(context, task.canaryBatch().get(), body);
             return;
         }
-        step.idleBlock(body != null, task).ifPresent(why -> {
-            throw new RefusedException(why);
+        step.unusedBlockError(body != null, task).ifPresent(reason -> {
+            throw new RefusedException(reason);
         });
         StepHost host = hosts.create(step, context, body);
-        host.begins();
+        host.beforeTask();
         if (!task.isCheck()) {
             context.checksNothing();
         }
         TaskRunner work = new TaskRunner(task, host, TaskRunner.Rules.NONE);
         context.onStop(interruption -> work.stop(StopCauses.nounOrSame(interruption.getMessage())));
-        host.start(work).whenCompleteAsync((outcome, broken) -> end(host, outcome, broken), host.pipeline());
+        host.start(work).whenCompleteAsync((outcome, failure) -> end(host, outcome, failure), host.pipeline());
     }
 }

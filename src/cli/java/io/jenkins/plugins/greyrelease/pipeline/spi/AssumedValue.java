@@ -40,9 +40,9 @@ public class AssumedValue extends GroovyObjectSupport {
     }
 
     /** Returns a copy with additional known properties. */
-    public AssumedValue with(Map<?, ?> more) {
+    public AssumedValue with(Map<?, ?> additional) {
         Map<String, Object> all = new LinkedHashMap<>(known);
-        more.forEach((key, value) -> all.put(String.valueOf(key), value));
+        additional.forEach((key, value) -> all.put(String.valueOf(key), value));
         return new AssumedValue(name, all);
     }
 
@@ -66,7 +66,7 @@ public class AssumedValue extends GroovyObjectSupport {
 
     @Override
     public Object invokeMethod(String method, Object given) {
-        Object[] arguments = given instanceof Object[] several ? several : new Object[] {given};
+        Object[] arguments = given instanceof Object[] array ? array : new Object[] {given};
         if (arguments.length > 0 && arguments[arguments.length - 1] instanceof Closure<?> block) {
             return block.call(this);
         }
@@ -74,7 +74,7 @@ public class AssumedValue extends GroovyObjectSupport {
         if (arguments.length == 0 && !property.isEmpty()) {
             return getProperty(property);
         }
-        return hasAsText(method, arguments) ? asText(method, arguments) : of(name + "." + method + "()");
+        return hasAsText(method, arguments) ? invokeAsString(method, arguments) : of(name + "." + method + "()");
     }
 
     /** Whether {@code String} has this method. */
@@ -91,7 +91,7 @@ public class AssumedValue extends GroovyObjectSupport {
                 : "";
     }
 
-    private Object asText(String method, Object[] arguments) {
+    private Object invokeAsString(String method, Object[] arguments) {
         try {
             return InvokerHelper.invokeMethod(name, method, arguments);
         } catch (NumberFormatException e) {

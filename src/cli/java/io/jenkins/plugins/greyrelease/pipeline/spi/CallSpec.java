@@ -103,13 +103,13 @@ public record CallSpec(
     }
 
     /** Forbids calls of the step. */
-    public CallSpec refused(String why) {
-        return new CallSpec(name, sole, params, open, block, onNode, evidence, Optional.of(why));
+    public CallSpec refused(String reason) {
+        return new CallSpec(name, sole, params, open, block, onNode, evidence, Optional.of(reason));
     }
 
     /** The error message for an unknown parameter. */
-    public String unknownParameter(String wrong) {
-        return "no parameter '" + wrong + "'" + ProcessNames.hint(wrong, params.keySet()) + allowed();
+    public String unknownParameter(String parameter) {
+        return "no parameter '" + parameter + "'" + ProcessNames.hint(parameter, params.keySet()) + allowed();
     }
 
     /** Lists all parameters, for the end of a message. */

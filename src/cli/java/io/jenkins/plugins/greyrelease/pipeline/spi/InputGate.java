@@ -46,8 +46,8 @@ public interface InputGate {
         }
 
         /** Returns a copy with a comment. */
-        public Decision saying(String said) {
-            return new Decision(proceed, by, values, said);
+        public Decision saying(String text) {
+            return new Decision(proceed, by, values, text);
         }
     }
 }

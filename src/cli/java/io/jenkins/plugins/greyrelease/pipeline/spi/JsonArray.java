@@ -33,9 +33,9 @@ public final class JsonArray extends ArrayList<Object> {
             map.forEach((key, each) -> object.put(String.valueOf(key), each));
             return object;
         }
-        if (source instanceof Collection<?> many) {
+        if (source instanceof Collection<?> collection) {
             JsonArray array = new JsonArray();
-            array.addAll(many);
+            array.addAll(collection);
             return array;
         }
         return source instanceof CharSequence text ? text.toString() : source;
@@ -65,9 +65,9 @@ public final class JsonArray extends ArrayList<Object> {
     }
 
     @Override
-    public boolean addAll(Collection<?> more) {
-        more.forEach(this::add);
-        return !more.isEmpty();
+    public boolean addAll(Collection<?> values) {
+        values.forEach(this::add);
+        return !values.isEmpty();
     }
 
     /** Adds a value and returns this array. */
@@ -89,8 +89,8 @@ public final class JsonArray extends ArrayList<Object> {
     }
 
     /** Joins the JSON of the values with a separator. */
-    public String join(String between) {
-        return stream().map(each -> text(each, 0)).collect(Collectors.joining(between));
+    public String join(String separator) {
+        return stream().map(each -> text(each, 0)).collect(Collectors.joining(separator));
     }
 
     @Override

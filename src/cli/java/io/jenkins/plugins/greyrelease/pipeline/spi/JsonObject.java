@@ -47,7 +47,7 @@ public final class JsonObject extends LinkedHashMap<String, Object> {
         return containsKey(key);
     }
 
-    private Object needed(String key) {
+    private Object require(String key) {
         if (!containsKey(key)) {
             throw new IllegalArgumentException("JSONObject[\"" + key + "\"] not found.");
         }
@@ -55,7 +55,7 @@ public final class JsonObject extends LinkedHashMap<String, Object> {
     }
 
     public String getString(String key) {
-        return String.valueOf(needed(key));
+        return String.valueOf(require(key));
     }
 
     public int getInt(String key) {
@@ -63,7 +63,7 @@ public final class JsonObject extends LinkedHashMap<String, Object> {
     }
 
     public long getLong(String key) {
-        return needed(key) instanceof Number n ? n.longValue() : Long.parseLong(getString(key));
+        return require(key) instanceof Number n ? n.longValue() : Long.parseLong(getString(key));
     }
 
     public boolean getBoolean(String key) {
@@ -71,19 +71,19 @@ public final class JsonObject extends LinkedHashMap<String, Object> {
     }
 
     public JsonObject getJSONObject(String key) {
-        return (JsonObject) needed(key);
+        return (JsonObject) require(key);
     }
 
     public JsonArray getJSONArray(String key) {
-        return (JsonArray) needed(key);
+        return (JsonArray) require(key);
     }
 
     public String optString(String key) {
         return optString(key, "");
     }
 
-    public String optString(String key, String otherwise) {
-        return containsKey(key) ? getString(key) : otherwise;
+    public String optString(String key, String defaultValue) {
+        return containsKey(key) ? getString(key) : defaultValue;
     }
 
     @Override

@@ -107,8 +107,8 @@ public final class PipelineBuild {
     }
 
     /** Returns lazily created state that the calls of a step share within this build. */
-    public <T> T shared(Class<T> type, Supplier<T> first) {
-        return type.cast(shared.computeIfAbsent(type, t -> first.get()));
+    public <T> T shared(Class<T> type, Supplier<T> factory) {
+        return type.cast(shared.computeIfAbsent(type, t -> factory.get()));
     }
 
     /** The result of the previous build. */
@@ -122,8 +122,8 @@ public final class PipelineBuild {
     }
 
     /** Makes the result at least this bad. As in Jenkins, the result never improves. */
-    public void worsen(BuildResult at) {
-        result = Optional.of(result.map(at::worse).orElse(at));
+    public void worsen(BuildResult newResult) {
+        result = Optional.of(result.map(newResult::worse).orElse(newResult));
     }
 
     /** Records that a step made the build unstable because it could not reach a cluster. */
@@ -137,8 +137,8 @@ public final class PipelineBuild {
     }
 
     /** Overrides the result, so that {@code post} sees the expected final result. */
-    public void force(BuildResult exactly) {
-        result = Optional.of(exactly);
+    public void force(BuildResult newResult) {
+        result = Optional.of(newResult);
     }
 
     /** Restores the result after {@link #force}. */

@@ -87,9 +87,9 @@ public interface StepContext {
     /** Runs the task after a delay. If the step is stopped before that, the step fails instead. */
     default void after(Duration delay, Runnable task) {
         Scheduler.Timer timer = scheduler().after(delay, task);
-        onStop(why -> {
+        onStop(interruption -> {
             timer.cancel();
-            fail(why);
+            fail(interruption);
         });
     }
 }

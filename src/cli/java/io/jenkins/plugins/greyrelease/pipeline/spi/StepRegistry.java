@@ -11,11 +11,11 @@ import java.util.function.Function;
 public final class StepRegistry {
 
     private final Map<String, StepHandler> handlers;
-    private final Optional<Function<String, StepHandler>> others;
+    private final Optional<Function<String, StepHandler>> fallback;
 
-    private StepRegistry(Map<String, StepHandler> handlers, Optional<Function<String, StepHandler>> others) {
+    private StepRegistry(Map<String, StepHandler> handlers, Optional<Function<String, StepHandler>> fallback) {
         this.handlers = Collections.unmodifiableMap(handlers);
-        this.others = others;
+        this.fallback = fallback;
     }
 
     public static StepRegistry empty() {
@@ -23,17 +23,17 @@ public final class StepRegistry {
     }
 
     /** Returns a copy with additional steps. A step replaces an earlier step with the same name. */
-    public StepRegistry with(StepHandler... more) {
+    public StepRegistry with(StepHandler... additional) {
         Map<String, StepHandler> all = new TreeMap<>(handlers);
-        for (StepHandler handler : more) {
+        for (StepHandler handler : additional) {
             all.put(handler.name(), handler);
         }
-        return new StepRegistry(all, others);
+        return new StepRegistry(all, fallback);
     }
 
     /** Returns a copy with a fallback that creates a handler for any unknown step name. */
-    public StepRegistry assuming(Function<String, StepHandler> anyOther) {
-        return new StepRegistry(handlers, Optional.of(anyOther));
+    public StepRegistry assuming(Function<String, StepHandler> fallback) {
+        return new StepRegistry(handlers, Optional.of(fallback));
     }
 
     /** Returns a copy without the fallback of {@link #assuming}, so that unknown steps cannot be called. */
@@ -43,7 +43,7 @@ public final class StepRegistry {
 
     /** Whether unknown steps can be called. */
     public boolean assumes() {
-        return others.isPresent();
+        return fallback.isPresent();
     }
 
     public Optional<StepHandler> find(String name) {
@@ -52,7 +52,7 @@ public final class StepRegistry {
 
     /** Returns the step with this name, or else the fallback handler. */
     public Optional<StepHandler> findOrAssume(String name) {
-        return find(name).or(() -> others.map(any -> any.apply(name)));
+        return find(name).or(() -> fallback.map(any -> any.apply(name)));
     }
 
     /** All names, sorted. */

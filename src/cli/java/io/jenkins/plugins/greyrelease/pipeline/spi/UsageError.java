@@ -25,8 +25,8 @@ public final class UsageError extends Error {
     }
 
     /** Combines several errors into one, with one line each, sorted by position. */
-    public static UsageError all(List<UsageError> mistakes) {
-        List<UsageError> sorted = mistakes.stream()
+    public static UsageError all(List<UsageError> errors) {
+        List<UsageError> sorted = errors.stream()
                 .sorted(Comparator.comparingInt((UsageError e) -> e.position.line())
                         .thenComparingInt(e -> e.position.column()))
                 .toList();

@@ -27,21 +27,21 @@ import java.util.stream.Collectors;
  */
 public final class Workspace {
 
-    private static final String NOWHERE = "/workspace";
+    private static final String VIRTUAL_ROOT = "/workspace";
     /** The same limit as for the files that commands read. */
     private static final int MAX_TEXT_BYTES = 64 << 20;
 
     private final Optional<Path> folder;
-    private final List<Path> others;
+    private final List<Path> fallbacks;
     private final boolean real;
-    private final boolean whole;
+    private final boolean complete;
     private final Map<String, Optional<String>> written = new TreeMap<>();
 
-    private Workspace(Optional<Path> folder, List<Path> others, boolean real, boolean whole) {
+    private Workspace(Optional<Path> folder, List<Path> fallbacks, boolean real, boolean complete) {
         this.folder = folder;
-        this.others = others;
+        this.fallbacks = fallbacks;
         this.real = real;
-        this.whole = whole;
+        this.complete = complete;
     }
 
     /** Creates an overlay over a directory. */
@@ -50,24 +50,26 @@ public final class Workspace {
     }
 
     /** Creates an overlay over a directory, with fallback directories for files that it does not contain. */
-    public static Workspace over(Path folder, List<Path> others) {
-        return over(folder, others, true);
+    public static Workspace over(Path folder, List<Path> fallbacks) {
+        return over(folder, fallbacks, true);
     }
 
     /**
      * Creates an overlay over a directory that has only part of the files that Jenkins would check out, with fallback
      * directories.
      */
-    public static Workspace part(Path folder, List<Path> others) {
-        return over(folder, others, false);
+    public static Workspace part(Path folder, List<Path> fallbacks) {
+        return over(folder, fallbacks, false);
     }
 
-    private static Workspace over(Path folder, List<Path> others, boolean whole) {
+    private static Workspace over(Path folder, List<Path> fallbacks, boolean complete) {
         return new Workspace(
                 Optional.of(folder.toAbsolutePath().normalize()),
-                others.stream().map(other -> other.toAbsolutePath().normalize()).toList(),
+                fallbacks.stream()
+                        .map(other -> other.toAbsolutePath().normalize())
+                        .toList(),
                 false,
-                whole);
+                complete);
     }
 
     /** Creates a workspace that writes to the directory. */
@@ -87,7 +89,7 @@ public final class Workspace {
 
     /** Whether the workspace contains the whole repository. */
     public boolean isWhole() {
-        return whole;
+        return complete;
     }
 
     /** The checked-out branch; empty if there is none or it is unknown. */
@@ -97,7 +99,7 @@ public final class Workspace {
 
     /** The workspace path that the build sees. */
     public String root() {
-        return real ? folder.orElseThrow().toString() : NOWHERE;
+        return real ? folder.orElseThrow().toString() : VIRTUAL_ROOT;
     }
 
     /**
@@ -136,12 +138,12 @@ public final class Workspace {
      * Returns the content of a file, or of all files in a directory by relative name. Files in subdirectories are
      * listed with empty content.
      *
-     * @param most the maximum number of bytes to read from each file
+     * @param maxBytes the maximum number of bytes to read from each file
      */
-    public Map<String, byte[]> files(String path, int most) {
-        Optional<byte[]> one = bytes(path, most);
-        if (one.isPresent()) {
-            return Map.of(path.substring(path.lastIndexOf('/') + 1), one.get());
+    public Map<String, byte[]> files(String path, int maxBytes) {
+        Optional<byte[]> content = bytes(path, maxBytes);
+        if (content.isPresent()) {
+            return Map.of(path.substring(path.lastIndexOf('/') + 1), content.get());
         }
         Map<String, byte[]> found = new TreeMap<>();
         String prefix = path.isEmpty() ? "" : path + "/";
@@ -150,18 +152,18 @@ public final class Workspace {
                         name,
                         name.contains("/")
                                 ? new byte[0]
-                                : bytes(prefix + name, most).orElseThrow()));
+                                : bytes(prefix + name, maxBytes).orElseThrow()));
         return found;
     }
 
-    private Optional<byte[]> bytes(String path, int most) {
+    private Optional<byte[]> bytes(String path, int maxBytes) {
         Optional<String> own = written.get(path);
         if (own != null) {
             return own.map(text -> text.getBytes(StandardCharsets.UTF_8));
         }
         return onDisk(path).filter(Files::isRegularFile).map(file -> {
             try (InputStream in = Files.newInputStream(file)) {
-                return in.readNBytes(most);
+                return in.readNBytes(maxBytes);
             } catch (IOException e) {
                 throw new UncheckedIOException("cannot read " + file + ": " + e.getMessage(), e);
             }
@@ -185,7 +187,7 @@ public final class Workspace {
      * @param directory relative; empty for the root
      */
     public List<String> find(String directory, String pattern) {
-        Predicate<String> fits = GlobPattern.ofAnt(pattern);
+        Predicate<String> matches = GlobPattern.ofAnt(pattern);
         String prefix = directory.isEmpty() ? "" : directory + "/";
         Set<String> all = new TreeSet<>(folder.flatMap(root -> within(root, directory))
                 .map(Workspace::under)
@@ -200,7 +202,7 @@ public final class Workspace {
                 }
             }
         });
-        return all.stream().filter(fits).toList();
+        return all.stream().filter(matches).toList();
     }
 
     private static Set<String> under(Path folder) {
@@ -254,7 +256,7 @@ public final class Workspace {
     private Optional<Path> onDisk(String path) {
         Optional<Path> first = folder.flatMap(root -> within(root, path));
         return first.filter(Files::exists)
-                .or(() -> others.stream()
+                .or(() -> fallbacks.stream()
                         .flatMap(root -> within(root, path).stream())
                         .filter(Files::exists)
                         .findFirst())

@@ -7,7 +7,7 @@ public final class WrittenFile {
     /** The {@link Assumption#step} of such an assumption. */
     public static final String ASSUMPTION = "written file";
 
-    private static final int LONGEST_COMMAND = 60;
+    private static final int MAX_COMMAND_LENGTH = 60;
 
     private final StepContext context;
     private final String name;
@@ -69,7 +69,8 @@ public final class WrittenFile {
     /** Reports the assumption, with what the rehearsal does instead. */
     public void assume(String consequence) {
         String command = writer.map(line ->
-                        "'" + (line.length() > LONGEST_COMMAND ? line.substring(0, LONGEST_COMMAND) + "…" : line) + "'")
+                        "'" + (line.length() > MAX_COMMAND_LENGTH ? line.substring(0, MAX_COMMAND_LENGTH) + "…" : line)
+                                + "'")
                 .orElse("a command");
         String text =
                 "'" + name + "' may be written by " + command + ", which a rehearsal does not run; " + consequence;

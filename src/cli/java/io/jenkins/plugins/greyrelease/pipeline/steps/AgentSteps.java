@@ -18,7 +18,7 @@ import java.util.Map;
 final class AgentSteps {
 
     /** The variables of a shell on a Linux agent. */
-    private static final Map<String, String> OF_A_SHELL = Map.of(
+    private static final Map<String, String> SHELL_VARIABLES = Map.of(
             "PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin",
             "HOME", "/home/jenkins",
             "USER", "jenkins",
@@ -84,7 +84,7 @@ final class AgentSteps {
         String name = label.isBlank() ? "built-in" : label;
         Map<String, String> variables = new LinkedHashMap<>();
         if (!context.build().workspace().isReal()) {
-            variables.putAll(OF_A_SHELL);
+            variables.putAll(SHELL_VARIABLES);
         }
         variables.put("NODE_NAME", name);
         variables.put("NODE_LABELS", name);
@@ -103,8 +103,8 @@ final class AgentSteps {
     /** Checks that the Dockerfile exists. {@link #container} assumes that it builds. */
     private static Object image(StepContext context, CallArguments args) {
         if (args.text("kind", "").equals("dockerfile")) {
-            String folder = args.text("dir", "");
-            String file = (folder.isEmpty() ? "" : folder + "/") + args.text("filename", "Dockerfile");
+            String directory = args.text("dir", "");
+            String file = (directory.isEmpty() ? "" : directory + "/") + args.text("filename", "Dockerfile");
             FileSteps.require(context, file, "", "No Dockerfile found at " + file + " in repository - failing.");
         }
         return null;
@@ -120,7 +120,7 @@ final class AgentSteps {
         if (args.text("kind", "").equals("docker")) {
             requireImage(args);
         }
-        args.text("yamlFile").ifPresent(file -> FileSteps.ofRepository(context, file));
+        args.text("yamlFile").ifPresent(file -> FileSteps.readFromRepository(context, file));
         String image = args.text("image", "").strip().lines().findFirst().orElse("");
         start(context, args.text("kind", "") + (image.isEmpty() ? "" : " " + image));
         Bodies.once(context, args.body(), context.scope());
@@ -132,13 +132,13 @@ final class AgentSteps {
         Bodies.once(context, args.body(), context.scope().with(variables));
     }
 
-    private static void start(StepContext context, String what) {
-        StepAnswer answer = context.answer(what);
+    private static void start(StepContext context, String description) {
+        StepAnswer answer = context.answer(description);
         if (answer.exitCode() != 0) {
             throw new StepFailure("the agent's container did not start: " + answer.output());
         }
         if (answer.assumed()) {
-            context.log("assumed: the agent starts: " + what);
+            context.log("assumed: the agent starts: " + description);
         }
     }
 
@@ -147,7 +147,7 @@ final class AgentSteps {
         boolean own = args.values().get("scm") instanceof Map<?, ?> m && "scm".equals(m.get(Symbols.KIND));
         if (own) {
             context.log("checkout scm: the files are those of the rehearsed folder");
-            context.succeed(revision(context, address(args.values())));
+            context.succeed(revision(context, findUrl(args.values())));
         } else {
             new AssumedStep(step("checkout").anyParameters(), AgentSteps::revisionOf)
                     .start(context, args.values(), null);
@@ -155,18 +155,18 @@ final class AgentSteps {
     }
 
     private static Object revisionOf(StepContext context, CallArguments args) {
-        String url = address(args.values());
+        String url = findUrl(args.values());
         return revision(context, url.isEmpty() ? "https://git.invalid/other.git" : url);
     }
 
     /** The first {@code url} at any depth. */
-    private static String address(Object source) {
+    private static String findUrl(Object source) {
         if (source instanceof Map<?, ?> map) {
-            return map.get("url") != null ? String.valueOf(map.get("url")) : address(new ArrayList<>(map.values()));
+            return map.get("url") != null ? String.valueOf(map.get("url")) : findUrl(new ArrayList<>(map.values()));
         }
         return source instanceof List<?> list
                 ? list.stream()
-                        .map(AgentSteps::address)
+                        .map(AgentSteps::findUrl)
                         .filter(url -> !url.isEmpty())
                         .findFirst()
                         .orElse("")

@@ -44,10 +44,10 @@ record AssumedStep(CallSpec spec, BiFunction<StepContext, CallArguments, Object>
         String text = text(spec, args);
         StepAnswer answer = context.answer(text);
         if (answer.assumed()) {
-            String what = spec.params().containsKey(CallSpec.ANYTHING)
+            String detail = spec.params().containsKey(CallSpec.ANYTHING)
                     ? ", a step of another plugin"
                     : " succeeds: " + text.lines().findFirst().orElse("");
-            context.log("assumed: " + spec.name() + what + (body == null ? "" : "; its block runs"));
+            context.log("assumed: " + spec.name() + detail + (body == null ? "" : "; its block runs"));
         }
         context.after(answer.duration(), () -> finish(context, args, answer));
     }
@@ -69,11 +69,11 @@ record AssumedStep(CallSpec spec, BiFunction<StepContext, CallArguments, Object>
         }
     }
 
-    private static Object returned(StepAnswer answer, Object usual) {
-        if (answer.value() instanceof Map<?, ?> given && usual instanceof AssumedValue object) {
+    private static Object returned(StepAnswer answer, Object defaultValue) {
+        if (answer.value() instanceof Map<?, ?> given && defaultValue instanceof AssumedValue object) {
             return object.with(given);
         }
-        return answer.value() == null ? usual : answer.value();
+        return answer.value() == null ? defaultValue : answer.value();
     }
 
     /** Summarizes the arguments, with secrets masked. Answers are matched against this string. */

@@ -11,7 +11,7 @@ final class Bodies {
     private Bodies() {}
 
     /** Ends the step with the block's result. */
-    static void passOn(StepContext context, BodyResult result) {
+    static void propagate(StepContext context, BodyResult result) {
         if (result.failure().isPresent()) {
             context.fail(result.failure().get());
         } else {
@@ -21,6 +21,6 @@ final class Bodies {
 
     /** Runs the block once in a scope and ends the step with its result. */
     static void once(StepContext context, StepBody body, StepScope scope) {
-        context.run(body, scope, "", result -> passOn(context, result));
+        context.run(body, scope, "", result -> propagate(context, result));
     }
 }

@@ -13,16 +13,16 @@ record CallArguments(Map<String, Object> values, StepBody body) {
         return Optional.ofNullable(values.get(name)).map(Object::toString);
     }
 
-    String text(String name, String otherwise) {
-        return text(name).orElse(otherwise);
+    String text(String name, String defaultValue) {
+        return text(name).orElse(defaultValue);
     }
 
-    long number(String name, long otherwise) {
-        return values.get(name) instanceof Number n ? n.longValue() : otherwise;
+    long number(String name, long defaultValue) {
+        return values.get(name) instanceof Number n ? n.longValue() : defaultValue;
     }
 
-    boolean flag(String name, boolean otherwise) {
-        return values.get(name) instanceof Boolean b ? b : otherwise;
+    boolean flag(String name, boolean defaultValue) {
+        return values.get(name) instanceof Boolean b ? b : defaultValue;
     }
 
     List<?> list(String name) {
@@ -30,10 +30,10 @@ record CallArguments(Map<String, Object> values, StepBody body) {
     }
 
     /** Parses an argument as an enum constant, ignoring case. */
-    <E extends Enum<E>> E oneOf(String name, Class<E> type, E otherwise) {
+    <E extends Enum<E>> E oneOf(String name, Class<E> type, E defaultValue) {
         Optional<String> given = text(name);
         if (given.isEmpty()) {
-            return otherwise;
+            return defaultValue;
         }
         for (E constant : type.getEnumConstants()) {
             if (constant.name().equalsIgnoreCase(given.get())) {

@@ -51,12 +51,12 @@ final class CommandSteps {
         if (answer.assumed() && !answer.source().equals(StepAnswer.ASSUMED.source())) {
             context.log(answer.source());
         }
-        Duration length = answer.assumed() ? slept(script) : answer.duration();
+        Duration length = answer.assumed() ? totalSleep(script) : answer.duration();
         context.after(length, () -> finish(context, args, answer));
     }
 
     /** The minimum duration of an assumed script: the sum of its {@code sleep} commands. */
-    private static Duration slept(String script) {
+    private static Duration totalSleep(String script) {
         return SLEEP.matcher(script)
                 .results()
                 .map(sleep -> UNITS.get(sleep.group(2)).multipliedBy(Long.parseLong(sleep.group(1))))

@@ -12,10 +12,10 @@ public final class CommonSteps {
     private CommonSteps() {}
 
     /** The names of other plugins' steps that only Jenkins can execute. */
-    public static List<String> outside() {
+    public static List<String> externalStepNames() {
         return Stream.concat(OutsideSteps.all().stream(), Wrappers.all().stream())
                 .map(StepHandler::name)
-                .filter(name -> !Wrappers.OF_THE_LOG.contains(name))
+                .filter(name -> !Wrappers.LOG_FORMATTERS.contains(name))
                 .toList();
     }
 

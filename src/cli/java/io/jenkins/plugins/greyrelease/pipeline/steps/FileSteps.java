@@ -46,9 +46,11 @@ final class FileSteps {
                                 .needsNode()
                                 .flow(),
                         (context, args) -> read(context, args.text("file", ""))),
-                SimpleStep.of(step("readTrusted").sole("path", Type.STRING).flow(), (context, args) -> ofRepository(
-                                context, args.text("path", ""))
-                        .orElseGet(() -> context.answer(args.text("path", "")).output())),
+                SimpleStep.of(
+                        step("readTrusted").sole("path", Type.STRING).flow(),
+                        (context, args) -> readFromRepository(context, args.text("path", ""))
+                                .orElseGet(() ->
+                                        context.answer(args.text("path", "")).output())),
                 SimpleStep.of(
                         step("writeFile")
                                 .required("file", Type.STRING)
@@ -135,7 +137,7 @@ final class FileSteps {
      * Reads a file from the repository, as opposed to the current directory. Returns empty if the file is missing and
      * the repository is not fully available.
      */
-    static Optional<String> ofRepository(StepContext context, String file) {
+    static Optional<String> readFromRepository(StepContext context, String file) {
         Optional<String> text = files(context).read(Workspace.resolve("", file));
         if (text.isEmpty() && files(context).isWhole()) {
             throw new StepFailure("there is no file '" + file + "' in the repository");
@@ -155,8 +157,8 @@ final class FileSteps {
         if (!context.build().mayHaveMoreFiles()) {
             return false;
         }
-        boolean made = context.build().mayHaveMade(file);
-        return Objects.requireNonNullElse(context.answer(file).value(), made);
+        boolean assumed = context.build().mayHaveMade(file);
+        return Objects.requireNonNullElse(context.answer(file).value(), assumed);
     }
 
     /** Finds files by Ant pattern. If none matches but a command may have created one, returns one assumed file. */
@@ -171,10 +173,10 @@ final class FileSteps {
             if (given != null) {
                 return given;
             }
-            String made = pattern.split(",")[0].strip().replace("**/", "").replace("*", "assumed");
-            context.log("assumed: " + context.build().makerOfFiles() + " " + made);
-            files(context).write(Workspace.resolve(directory, made), "");
-            found.add(made);
+            String assumed = pattern.split(",")[0].strip().replace("**/", "").replace("*", "assumed");
+            context.log("assumed: " + context.build().makerOfFiles() + " " + assumed);
+            files(context).write(Workspace.resolve(directory, assumed), "");
+            found.add(assumed);
         }
         return found.stream()
                 .map(path -> AssumedValue.of(

@@ -41,9 +41,9 @@ final class LockStep implements StepHandler {
             context.succeed(null);
             return;
         }
-        context.onStop(why -> {
+        context.onStop(interruption -> {
             locks.forget(resource, work);
-            context.fail(why);
+            context.fail(interruption);
         });
         locks.acquire(resource, work);
     }
@@ -55,7 +55,7 @@ final class LockStep implements StepHandler {
                 .orElse(context.scope());
         context.run(args.body(), scope, "", result -> {
             context.log("Lock released on [" + resource + "]");
-            Bodies.passOn(context, result);
+            Bodies.propagate(context, result);
             locks.release(resource);
         });
     }

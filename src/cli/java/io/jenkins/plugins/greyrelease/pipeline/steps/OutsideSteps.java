@@ -21,7 +21,7 @@ import java.util.function.Function;
 final class OutsideSteps {
 
     /** Steps that return nothing, mapped to the parameter that a single unnamed argument sets. */
-    private static final Map<String, String> SILENT = Map.ofEntries(
+    private static final Map<String, String> VOID_STEPS = Map.ofEntries(
             Map.entry("mail", "subject"),
             Map.entry("emailext", "subject"),
             Map.entry("publishHTML", "target"),
@@ -104,7 +104,7 @@ final class OutsideSteps {
                         "No artifacts found that match the file pattern. Configuration error?"),
                 AssumedStep.returning(
                         step(HiddenCalls.DOCKER).sole("command", Type.STRING).needsNode(), args -> null)));
-        SILENT.forEach((name, sole) -> all.add(returning(step(name).soleOptional(sole, Type.ANY), args -> null)));
+        VOID_STEPS.forEach((name, sole) -> all.add(returning(step(name).soleOptional(sole, Type.ANY), args -> null)));
         return all.stream()
                 .map(step -> PUBLISHING.contains(step.name()) ? new Publishing(step) : step)
                 .toList();

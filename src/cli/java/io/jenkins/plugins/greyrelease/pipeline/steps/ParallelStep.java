@@ -76,8 +76,8 @@ final class ParallelStep implements StepHandler {
             boolean replacesAbort = worst instanceof Interruption && !(failure instanceof Interruption);
             worst = first || replacesAbort ? failure : worst;
             if (failFast && first) {
-                Interruption why = new Interruption(BuildResult.ABORTED, "Failed in branch " + name);
-                new LinkedHashMap<>(running).values().forEach(branch -> branch.cancel(why));
+                Interruption interruption = new Interruption(BuildResult.ABORTED, "Failed in branch " + name);
+                new LinkedHashMap<>(running).values().forEach(branch -> branch.cancel(interruption));
             }
         }
 

@@ -46,11 +46,11 @@ final class ResultSteps {
         return null;
     }
 
-    private static void catching(StepContext context, CallArguments args, BuildResult otherwise) {
-        BuildResult build = args.oneOf("buildResult", BuildResult.class, otherwise);
+    private static void catching(StepContext context, CallArguments args, BuildResult defaultResult) {
+        BuildResult build = args.oneOf("buildResult", BuildResult.class, defaultResult);
         BuildResult stage = args.oneOf("stageResult", BuildResult.class, build);
         context.run(args.body(), context.scope(), "", result -> {
-            if (mustPass(result, args.flag("catchInterruptions", true))) {
+            if (mustRethrow(result, args.flag("catchInterruptions", true))) {
                 context.fail(result.failure().orElseThrow());
                 return;
             }
@@ -59,7 +59,7 @@ final class ResultSteps {
         });
     }
 
-    private static boolean mustPass(BodyResult result, boolean catchInterruptions) {
+    private static boolean mustRethrow(BodyResult result, boolean catchInterruptions) {
         return result.failure()
                 .filter(f -> f instanceof UsageError
                         || (!catchInterruptions && f instanceof Interruption i && i.isActualInterruption()))

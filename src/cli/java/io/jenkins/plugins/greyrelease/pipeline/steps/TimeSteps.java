@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 final class TimeSteps {
 
     private static final Duration FIRST_RECHECK = Duration.ofMillis(250);
-    private static final Duration LONGEST_RECHECK = Duration.ofSeconds(15);
+    private static final Duration MAX_RECHECK = Duration.ofSeconds(15);
     private static final int GROWTH_PERCENT = 120;
 
     private TimeSteps() {}
@@ -50,8 +50,8 @@ final class TimeSteps {
     }
 
     /** The duration that the {@code time} and {@code unit} arguments specify. */
-    static Duration duration(CallArguments args, TimeUnit otherwise) {
-        TimeUnit unit = args.oneOf("unit", TimeUnit.class, otherwise);
+    static Duration duration(CallArguments args, TimeUnit defaultUnit) {
+        TimeUnit unit = args.oneOf("unit", TimeUnit.class, defaultUnit);
         long time = args.number("time", 0);
         if (time < 0) {
             throw new StepFailure("time must not be negative, got " + time);
@@ -72,15 +72,15 @@ final class TimeSteps {
         attempt(context, args, count - 1);
     }
 
-    private static void attempt(StepContext context, CallArguments args, long left) {
+    private static void attempt(StepContext context, CallArguments args, long retriesLeft) {
         context.run(args.body(), context.scope(), "", result -> {
-            if (left > 0 && mayRetry(result)) {
+            if (retriesLeft > 0 && mayRetry(result)) {
                 Throwable failure = result.failure().orElseThrow();
                 context.log("ERROR: " + failure.getMessage());
                 context.log("Retrying");
-                attempt(context, args, left - 1);
+                attempt(context, args, retriesLeft - 1);
             } else {
-                Bodies.passOn(context, result);
+                Bodies.propagate(context, result);
             }
         });
     }
@@ -109,7 +109,7 @@ final class TimeSteps {
 
     private static void recheck(StepContext context, CallArguments args, Duration wait) {
         Duration longer = wait.multipliedBy(GROWTH_PERCENT).dividedBy(100);
-        Duration capped = longer.compareTo(LONGEST_RECHECK) > 0 ? LONGEST_RECHECK : longer;
+        Duration capped = longer.compareTo(MAX_RECHECK) > 0 ? MAX_RECHECK : longer;
         context.after(wait, () -> waitUntil(context, args, capped));
     }
 }

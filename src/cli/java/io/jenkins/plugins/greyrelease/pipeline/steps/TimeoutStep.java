@@ -38,12 +38,14 @@ final class TimeoutStep implements StepHandler {
     @Override
     public void start(StepContext context, Map<String, Object> values, StepBody body) {
         Duration limit = TimeSteps.duration(new CallArguments(values, body), TimeUnit.MINUTES);
-        new Watch(context, new Interruption(BuildResult.ABORTED, "Timeout of " + words(limit) + " has been exceeded"))
+        new Watch(
+                        context,
+                        new Interruption(BuildResult.ABORTED, "Timeout of " + describe(limit) + " has been exceeded"))
                 .begin(body, limit);
     }
 
     /** Formats a duration, such as {@code 1m30s} for 90 seconds. */
-    static String words(Duration time) {
+    static String describe(Duration time) {
         return time.toString().substring(2).toLowerCase(java.util.Locale.ROOT);
     }
 
@@ -75,11 +77,11 @@ final class TimeoutStep implements StepHandler {
 
         private void ended(BodyResult result) {
             timer.cancel();
-            boolean ours = result.failure().filter(f -> f == exceeded).isPresent();
-            if (ours) {
+            boolean timedOut = result.failure().filter(f -> f == exceeded).isPresent();
+            if (timedOut) {
                 context.fail(exceeded.handledByOrigin());
             } else {
-                Bodies.passOn(context, result);
+                Bodies.propagate(context, result);
             }
         }
     }

@@ -76,20 +76,20 @@ final class WhenConditions {
         return holds;
     }
 
-    private static boolean variable(Map<?, ?> wanted, Map<String, String> env) {
-        String actual = env.getOrDefault(String.valueOf(wanted.get("name")), "");
-        String expected = String.valueOf(wanted.get("value"));
-        return Boolean.TRUE.equals(wanted.get("ignoreCase"))
+    private static boolean variable(Map<?, ?> condition, Map<String, String> env) {
+        String actual = env.getOrDefault(String.valueOf(condition.get("name")), "");
+        String expected = String.valueOf(condition.get("value"));
+        return Boolean.TRUE.equals(condition.get("ignoreCase"))
                 ? actual.equalsIgnoreCase(expected)
                 : actual.equals(expected);
     }
 
     /** Matches a name against a pattern. The pattern is a glob unless {@code comparator} is EQUALS or REGEXP. */
-    private static boolean matches(Object wanted, String actual) {
-        if (actual == null || wanted == null) {
+    private static boolean matches(Object condition, String actual) {
+        if (actual == null || condition == null) {
             return false;
         }
-        Map<?, ?> details = wanted instanceof Map<?, ?> map ? map : Map.of("pattern", wanted);
+        Map<?, ?> details = condition instanceof Map<?, ?> map ? map : Map.of("pattern", condition);
         String pattern = String.valueOf(details.get("pattern"));
         Object comparator = details.get("comparator");
         if ("EQUALS".equals(comparator)) {

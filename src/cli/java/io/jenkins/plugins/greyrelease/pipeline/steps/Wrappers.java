@@ -20,10 +20,10 @@ import java.util.stream.Stream;
 final class Wrappers {
 
     /** Wrappers that only change the formatting of the log. */
-    static final Set<String> OF_THE_LOG = Set.of("timestamps", "ansiColor");
+    static final Set<String> LOG_FORMATTERS = Set.of("timestamps", "ansiColor");
 
     /** Wrappers that change the output, tools or location, but set no variable that a Jenkinsfile reads. */
-    private static final List<String> SILENT = List.of(
+    private static final List<String> WITHOUT_VARIABLES = List.of(
             "timestamps",
             "ansiColor",
             "throttle",
@@ -44,7 +44,7 @@ final class Wrappers {
             "gitlabBuilds",
             "gitlabCommitStatus");
 
-    private static final Map<String, Function<CallArguments, Map<String, String>>> SETTING = Map.of(
+    private static final Map<String, Function<CallArguments, Map<String, String>>> WITH_VARIABLES = Map.of(
             "sshagent",
             args -> Map.of("SSH_AUTH_SOCK", "/tmp/ssh-agent"),
             "withKubeConfig",
@@ -66,8 +66,8 @@ final class Wrappers {
 
     static List<StepHandler> all() {
         return Stream.concat(
-                        SILENT.stream().map(name -> wrapper(name, args -> Map.of())),
-                        SETTING.entrySet().stream().map(each -> wrapper(each.getKey(), each.getValue())))
+                        WITHOUT_VARIABLES.stream().map(name -> wrapper(name, args -> Map.of())),
+                        WITH_VARIABLES.entrySet().stream().map(each -> wrapper(each.getKey(), each.getValue())))
                 .toList();
     }
 
@@ -79,7 +79,7 @@ final class Wrappers {
                         .withBlock()
                         .flow(),
                 (context, args) -> {
-                    if (!OF_THE_LOG.contains(name)) {
+                    if (!LOG_FORMATTERS.contains(name)) {
                         context.log("assumed: " + name + " succeeds; its block runs");
                     }
                     Bodies.once(context, args.body(), context.scope().with(variables.apply(args)));

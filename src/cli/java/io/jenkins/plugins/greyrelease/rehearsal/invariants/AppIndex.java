@@ -46,12 +46,12 @@ final class AppIndex {
     }
 
     void add(AppView view) {
-        Namespace there = namespaces.computeIfAbsent(view.app().namespace(), first -> new Namespace());
-        apps(there.byName, view.app().name()).add(view);
+        Namespace namespace = namespaces.computeIfAbsent(view.app().namespace(), first -> new Namespace());
+        apps(namespace.byName, view.app().name()).add(view);
         view.label()
-                .map(label ->
-                        apps(there.byLabel.computeIfAbsent(label.getKey(), first -> new HashMap<>()), label.getValue()))
-                .orElse(there.others)
+                .map(label -> apps(
+                        namespace.byLabel.computeIfAbsent(label.getKey(), first -> new HashMap<>()), label.getValue()))
+                .orElse(namespace.others)
                 .add(view);
     }
 
@@ -73,19 +73,19 @@ final class AppIndex {
     }
 
     private void collect(HasMetadata object, Set<AppView> touched) {
-        Namespace there = namespaces.get(object.getMetadata().getNamespace());
-        if (there == null) {
+        Namespace namespace = namespaces.get(object.getMetadata().getNamespace());
+        if (namespace == null) {
             return;
         }
         if (object instanceof Deployment deployment) {
-            there.named(object.getMetadata().getName(), touched);
-            there.labelled(deployment.getSpec().getTemplate().getMetadata(), touched);
+            namespace.named(object.getMetadata().getName(), touched);
+            namespace.labelled(deployment.getSpec().getTemplate().getMetadata(), touched);
         } else if (object instanceof ReplicaSet set) {
-            there.labelled(set.getSpec().getTemplate().getMetadata(), touched);
+            namespace.labelled(set.getSpec().getTemplate().getMetadata(), touched);
         } else if (object instanceof Pod) {
-            there.labelled(object.getMetadata(), touched);
+            namespace.labelled(object.getMetadata(), touched);
         } else if (object instanceof HorizontalPodAutoscaler hpa) {
-            there.named(hpa.getSpec().getScaleTargetRef().getName(), touched);
+            namespace.named(hpa.getSpec().getScaleTargetRef().getName(), touched);
         }
     }
 }

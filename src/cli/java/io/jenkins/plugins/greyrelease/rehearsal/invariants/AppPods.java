@@ -80,19 +80,19 @@ final class AppPods {
         return counts;
     }
 
-    void took(StoredChange<?> change, boolean byUs) {
+    void recordLoss(StoredChange<?> change, boolean byUs) {
         if (!(change.before() instanceof Pod before) || !isAvailable(before)) {
             return;
         }
         Pod after = (Pod) change.after();
-        boolean going = after == null || after.getMetadata().getDeletionTimestamp() != null;
-        boolean scaledAway = going && SCALERS.contains(change.who());
+        boolean terminating = after == null || after.getMetadata().getDeletionTimestamp() != null;
+        boolean scaledAway = terminating && SCALERS.contains(change.who());
         // An isolated pod counts as lost even if this tool isolated it, because the release cannot see that
         // immediately.
-        boolean isolated = !going
+        boolean isolated = !terminating
                 && Selector.matches(selector, before.getMetadata().getLabels())
                 && !Selector.matches(selector, after.getMetadata().getLabels());
-        if (isolated || !scaledAway && !byUs && (going || !PodQueries.isReady(after))) {
+        if (isolated || !scaledAway && !byUs && (terminating || !PodQueries.isReady(after))) {
             lost.addLast(new Lost(time.elapsed(), owner(before)));
         }
     }
@@ -117,13 +117,13 @@ final class AppPods {
     }
 
     private boolean selects(Service service) {
-        Map<String, String> wanted =
+        Map<String, String> serviceSelector =
                 service.getSpec() == null ? null : service.getSpec().getSelector();
-        return wanted != null
-                && !wanted.isEmpty()
+        return serviceSelector != null
+                && !serviceSelector.isEmpty()
                 && !"ExternalName".equals(service.getSpec().getType())
                 && selector.getMatchLabels() != null
-                && selector.getMatchLabels().entrySet().containsAll(wanted.entrySet());
+                && selector.getMatchLabels().entrySet().containsAll(serviceSelector.entrySet());
     }
 
     private Set<String> routed(Service service) {

@@ -107,7 +107,7 @@ final class AppView {
     }
 
     /** Whether the namespace has no disruption budget. */
-    boolean unbudgeted() {
+    boolean hasNoBudget() {
         return api.list(Kind.PDB, app.namespace(), null).isEmpty();
     }
 
@@ -141,11 +141,11 @@ final class AppView {
     /** Applies a change to the view, whether or not it affects the app. Call it before any query about that change. */
     void see(StoredChange<?> change) {
         byUs = isByUs(change);
-        boolean there = change.after() != null;
+        boolean exists = change.after() != null;
         if (change.object() instanceof Deployment deployment) {
-            keep(deployments, deployment, there && isOurs(deployment));
+            keep(deployments, deployment, exists && isOurs(deployment));
         } else if (change.object() instanceof ReplicaSet set) {
-            keep(replicaSets, set, there && matches(set.getSpec().getTemplate()));
+            keep(replicaSets, set, exists && matches(set.getSpec().getTemplate()));
         }
     }
 
@@ -184,11 +184,11 @@ final class AppView {
     }
 
     /** Records the state that later checks need. Called after the checks of this change. */
-    void took(StoredChange<?> change) {
-        pods.took(change, byUs);
+    void afterChecks(StoredChange<?> change) {
+        pods.recordLoss(change, byUs);
         changedByUs |= byUs;
         if (change.object() instanceof Deployment deployment) {
-            if (!byUs && isStable(deployment) && isGoing(change)) {
+            if (!byUs && isStable(deployment) && isBeingDeleted(change)) {
                 deletedByOthers = true;
             }
             if (change.before() != null && change.after() != null) {
@@ -211,8 +211,8 @@ final class AppView {
                 scaledByOthers |= scaled;
             }
             boolean sameTemplate = after.getSpec() == before.getSpec()
-                    || plain(after.getSpec().getTemplate())
-                            .equals(plain(before.getSpec().getTemplate()));
+                    || withoutHash(after.getSpec().getTemplate())
+                            .equals(withoutHash(before.getSpec().getTemplate()));
             boolean samePause = Boolean.TRUE.equals(after.getSpec().getPaused())
                     == Boolean.TRUE.equals(before.getSpec().getPaused());
             editedByOthers |= label(after, ReleaseLabels.RELEASE) != null && !(sameTemplate && samePause);
@@ -233,7 +233,7 @@ final class AppView {
         return "surge".equals(label(stable, ReleaseLabels.CAPACITY)) && label(stable, ReleaseLabels.STEP) == null;
     }
 
-    private static boolean isGoing(StoredChange<?> change) {
+    private static boolean isBeingDeleted(StoredChange<?> change) {
         return change.after() == null || change.after().getMetadata().getDeletionTimestamp() != null;
     }
 
@@ -262,7 +262,7 @@ final class AppView {
     }
 
     /** Returns the template without the {@code pod-template-hash} label that the controller adds. */
-    static PodTemplateSpec plain(PodTemplateSpec template) {
+    static PodTemplateSpec withoutHash(PodTemplateSpec template) {
         Map<String, String> labels = template.getMetadata().getLabels();
         return labels == null || !labels.containsKey("pod-template-hash")
                 ? template

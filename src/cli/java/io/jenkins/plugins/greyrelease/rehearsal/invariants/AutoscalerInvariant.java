@@ -32,19 +32,19 @@ final class AutoscalerInvariant implements Invariant {
             return;
         }
         Deployment written = (Deployment) change.after();
-        int more = written.getSpec().getReplicas()
+        int added = written.getSpec().getReplicas()
                 - ((Deployment) change.before()).getSpec().getReplicas();
         int max = hpa.getSpec().getMaxReplicas();
         if (app.isStable(written)) {
-            if (more < 0) {
-                violations.add(CapacityInvariant.said(change) + " while " + named(hpa) + " works on it");
+            if (added < 0) {
+                violations.add(CapacityInvariant.describe(change) + " while " + named(hpa) + " works on it");
             }
-        } else if (more > 0 && "canary".equals(AppView.label(written, ReleaseLabels.TRACK))) {
+        } else if (added > 0 && "canary".equals(AppView.label(written, ReleaseLabels.TRACK))) {
             int together = app.deployments().stream()
                     .mapToInt(each -> each.getSpec().getReplicas())
                     .sum();
             if (together > max) {
-                violations.add(CapacityInvariant.said(change) + " makes " + together + " pods, " + named(hpa)
+                violations.add(CapacityInvariant.describe(change) + " makes " + together + " pods, " + named(hpa)
                         + " allows " + max);
             }
         }

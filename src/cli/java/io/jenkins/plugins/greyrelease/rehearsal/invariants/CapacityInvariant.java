@@ -23,7 +23,7 @@ import java.util.TreeMap;
  * pods and 1 canary pod are available. Scaling stable to 9 leaves 9 + 1 = 10 and is allowed. Scaling it to 8 leaves 9
  * and is a violation.
  *
- * <p>Evictions are checked individually; see {@link #took}.
+ * <p>Evictions are checked individually; see {@link #checkEviction}.
  *
  * <p>Does not check: that capacity lost to other causes, such as a failed node or another client's scaling, is
  * restored; the native rolling update, in which the Deployment controller enforces maxUnavailable; pods lost in the
@@ -45,10 +45,10 @@ final class CapacityInvariant implements Invariant {
             boolean deletes = change.after() == null
                     || ((Pod) change.after()).getMetadata().getDeletionTimestamp() != null;
             if (deletes && before.getMetadata().getDeletionTimestamp() == null) {
-                took(app, before, violations);
+                checkEviction(app, before, violations);
             }
         } else if (lowers(change)) {
-            judge(app, change, violations);
+            checkScaleDown(app, change, violations);
         }
         desired(app, change, violations);
     }
@@ -58,11 +58,11 @@ final class CapacityInvariant implements Invariant {
      * Deployment. It must not go below the minimum of a release in progress, or otherwise below the default of half the
      * pods.
      */
-    private void took(AppView app, Pod pod, Report violations) {
+    private void checkEviction(AppView app, Pod pod, Report violations) {
         if (!PodQueries.isReady(pod)) {
             return;
         }
-        String said = "grey-release took pod " + pod.getMetadata().getName();
+        String description = "grey-release took pod " + pod.getMetadata().getName();
         boolean claimed = app.stable()
                 .filter(each -> AppView.label(each, ReleaseLabels.DRAINED) != null)
                 .isPresent();
@@ -70,24 +70,25 @@ final class CapacityInvariant implements Invariant {
                 .filter(each -> AppView.label(each, ReleaseLabels.RELEASE) != null)
                 .isPresent();
         if (!claimed) {
-            violations.add(said + " without a claim on deployment/" + app.app().name());
+            violations.add(
+                    description + " without a claim on deployment/" + app.app().name());
         }
-        int after = keeps(app, app.pods().availableOrJustLost(), null);
-        int floor = released ? app.app().floor(app.desired()) : app.desired() / 2;
-        if (after < floor && (released || app.unbudgeted())) {
-            violations.add(said + ", which leaves " + after + " available pods of " + app.desired() + ", at least "
-                    + floor + " must stay");
+        int after = keptPods(app, app.pods().availableOrJustLost(), null);
+        int floor = released ? app.app().minAvailable(app.desired()) : app.desired() / 2;
+        if (after < floor && (released || app.hasNoBudget())) {
+            violations.add(description + ", which leaves " + after + " available pods of " + app.desired()
+                    + ", at least " + floor + " must stay");
         }
     }
 
-    private void judge(AppView app, StoredChange<?> change, Report violations) {
+    private void checkScaleDown(AppView app, StoredChange<?> change, Report violations) {
         Map<String, Integer> now = app.pods().available();
-        int before = keeps(app, now, change.before());
-        boolean lowers = keeps(app, now, null) < before;
-        int after = keeps(app, app.pods().availableOrJustLost(), null);
-        int floor = app.app().floor(app.desired());
+        int before = keptPods(app, now, change.before());
+        boolean lowers = keptPods(app, now, null) < before;
+        int after = keptPods(app, app.pods().availableOrJustLost(), null);
+        int floor = app.app().minAvailable(app.desired());
         if (lowers && after < floor) {
-            violations.add(said(change) + " leaves " + after + " available pods of " + app.desired() + " (before: "
+            violations.add(describe(change) + " leaves " + after + " available pods of " + app.desired() + " (before: "
                     + before + "), at least " + floor + " must stay");
         }
     }
@@ -98,10 +99,13 @@ final class CapacityInvariant implements Invariant {
                 || !app.isStable(after)) {
             return;
         }
-        String was = AppView.label(before, ReleaseLabels.DESIRED);
-        String is = AppView.label(after, ReleaseLabels.DESIRED);
-        if (is != null && !is.equals(was) && !is.equals(String.valueOf(app.desired())) && !app.scaledByOthers()) {
-            violations.add(said(change) + " takes " + is + " pods as desired instead of " + app.desired()
+        String oldValue = AppView.label(before, ReleaseLabels.DESIRED);
+        String newValue = AppView.label(after, ReleaseLabels.DESIRED);
+        if (newValue != null
+                && !newValue.equals(oldValue)
+                && !newValue.equals(String.valueOf(app.desired()))
+                && !app.scaledByOthers()) {
+            violations.add(describe(change) + " takes " + newValue + " pods as desired instead of " + app.desired()
                     + ", although nobody scaled");
         }
     }
@@ -131,15 +135,15 @@ final class CapacityInvariant implements Invariant {
     /**
      * The number of available pods that the controllers will keep.
      *
-     * @param instead replaces the live object with the same UID; may be null
+     * @param replacement replaces the live object with the same UID; may be null
      */
-    private static int keeps(AppView app, Map<String, Integer> available, HasMetadata instead) {
+    private static int keptPods(AppView app, Map<String, Integer> available, HasMetadata replacement) {
         Map<String, Integer> limits = new TreeMap<>();
-        for (HasMetadata each : with(app.deployments(), instead)) {
+        for (HasMetadata each : with(app.deployments(), replacement)) {
             limits.put(each.getMetadata().getUid(), replicas(each));
         }
         Map<String, Integer> kept = new TreeMap<>();
-        for (HasMetadata each : with(app.replicaSets(), instead)) {
+        for (HasMetadata each : with(app.replicaSets(), replacement)) {
             String uid = each.getMetadata().getUid();
             OwnerReference owner = OwnerReferences.controllerOf(each);
             int mine = Math.min(available.getOrDefault(uid, 0), replicas(each));
@@ -153,19 +157,19 @@ final class CapacityInvariant implements Invariant {
                 .sum();
     }
 
-    private static List<HasMetadata> with(List<? extends HasMetadata> live, HasMetadata instead) {
+    private static List<HasMetadata> with(List<? extends HasMetadata> live, HasMetadata replacement) {
         List<HasMetadata> result = new ArrayList<>(live);
-        boolean sameKind = instead != null
-                && (live.isEmpty() || instead.getClass() == live.get(0).getClass());
+        boolean sameKind = replacement != null
+                && (live.isEmpty() || replacement.getClass() == live.get(0).getClass());
         if (sameKind) {
             result.removeIf(each ->
-                    each.getMetadata().getUid().equals(instead.getMetadata().getUid()));
-            result.add(instead);
+                    each.getMetadata().getUid().equals(replacement.getMetadata().getUid()));
+            result.add(replacement);
         }
         return result;
     }
 
-    static String said(StoredChange<?> change) {
+    static String describe(StoredChange<?> change) {
         HasMetadata object = change.object();
         String name = change.kind().named(object.getMetadata().getName());
         boolean counted = change.before() != null && change.after() != null && !(object instanceof Pod);

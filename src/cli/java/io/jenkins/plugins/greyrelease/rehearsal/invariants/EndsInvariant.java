@@ -53,11 +53,11 @@ final class EndsInvariant implements Invariant {
 
     private void leases(AppView app, Report violations) {
         for (Lease each : app.api().list(Kind.LEASE, app.app().namespace(), null)) {
-            boolean mine = each.getMetadata()
+            boolean isAppLease = each.getMetadata()
                     .getName()
                     .equals(ReleaseLabels.MANAGER + "-" + app.app().name());
             String holder = each.getSpec() == null ? null : each.getSpec().getHolderIdentity();
-            if (mine && holder != null && !holder.isEmpty()) {
+            if (isAppLease && holder != null && !holder.isEmpty()) {
                 violations.add("lease/" + each.getMetadata().getName() + " is still held by " + holder);
             }
         }
@@ -96,8 +96,8 @@ final class EndsInvariant implements Invariant {
         if (annotations != null && annotations.containsKey(ReleaseLabels.PARKED)) {
             violations.add(named + " is still parked");
         }
-        boolean old = !AppView.plain(set.getSpec().getTemplate())
-                .equals(AppView.plain(stable.getSpec().getTemplate()));
+        boolean old = !AppView.withoutHash(set.getSpec().getTemplate())
+                .equals(AppView.withoutHash(stable.getSpec().getTemplate()));
         if (old && set.getSpec().getReplicas() > 0) {
             violations.add(
                     named + " of another template still wants " + set.getSpec().getReplicas() + " pods");
@@ -110,7 +110,7 @@ final class EndsInvariant implements Invariant {
             violations.add("canary " + named + " is still there");
             return;
         }
-        List<String> left = ours(deployment);
+        List<String> left = releaseLabels(deployment);
         if (!left.isEmpty()) {
             violations.add(named + " still carries " + left);
         }
@@ -132,7 +132,7 @@ final class EndsInvariant implements Invariant {
         }
     }
 
-    private static List<String> ours(HasMetadata object) {
+    private static List<String> releaseLabels(HasMetadata object) {
         Map<String, String> labels = object.getMetadata().getLabels();
         return labels == null
                 ? List.of()

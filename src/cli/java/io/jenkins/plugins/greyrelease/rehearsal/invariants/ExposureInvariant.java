@@ -42,7 +42,7 @@ final class ExposureInvariant implements Invariant {
         permitted.merge(cluster + "/" + app, batch, Math::max);
     }
 
-    void began(String cluster, String app) {
+    void reset(String cluster, String app) {
         permitted.remove(cluster + "/" + app);
     }
 
@@ -61,24 +61,24 @@ final class ExposureInvariant implements Invariant {
     /** A promotion requires that the last batch that ran was approved. A rollback needs no approval. */
     private void promoted(AppView app, StoredChange<?> change, Deployment stable, Report violations) {
         String promote = ReleasePhase.PROMOTE.label();
-        boolean begins = promote.equals(AppView.label(stable, ReleaseLabels.PHASE))
+        boolean starts = promote.equals(AppView.label(stable, ReleaseLabels.PHASE))
                 && (change.before() == null || !promote.equals(AppView.label(change.before(), ReleaseLabels.PHASE)));
-        if (!begins || "revert".equals(AppView.label(stable, ReleaseLabels.MODE))) {
+        if (!starts || "revert".equals(AppView.label(stable, ReleaseLabels.MODE))) {
             return;
         }
         int last = app.canaries().stream()
                 .mapToInt(each -> number(each, ReleaseLabels.BATCH))
                 .max()
                 .orElse(0);
-        int may = permitted(app);
-        if (may <= Math.max(1, last) && !(app.desired() == 0 && approvedElsewhere(app))) {
-            violations.add(CapacityInvariant.said(change) + " promotes after batch " + last
-                    + ", approved are batches up to " + (may - 1));
+        int maxBatch = permitted(app);
+        if (maxBatch <= Math.max(1, last) && !(app.desired() == 0 && approvedElsewhere(app))) {
+            violations.add(CapacityInvariant.describe(change) + " promotes after batch " + last
+                    + ", approved are batches up to " + (maxBatch - 1));
         }
     }
 
     private boolean approvedElsewhere(AppView app) {
-        List<String> brings =
+        List<String> canaryImages =
                 app.canaries().stream().flatMap(each -> images(each)).toList();
         return apps.stream()
                 .filter(each ->
@@ -87,7 +87,7 @@ final class ExposureInvariant implements Invariant {
                         || each.desired() > 0
                                 && each.stable()
                                         .filter(stable ->
-                                                images(stable).toList().equals(brings))
+                                                images(stable).toList().equals(canaryImages))
                                         .isPresent());
     }
 
@@ -102,15 +102,15 @@ final class ExposureInvariant implements Invariant {
         boolean grows = change.before() == null
                 || replicas > ((Deployment) change.before()).getSpec().getReplicas();
         if (grows && replicas > allowed) {
-            violations.add(CapacityInvariant.said(change) + " wants " + replicas + " canary pods, the batch allows "
+            violations.add(CapacityInvariant.describe(change) + " wants " + replicas + " canary pods, the batch allows "
                     + allowed);
         }
         int batch = number(canary, ReleaseLabels.BATCH);
-        int may = permitted(app);
-        boolean begins = change.before() == null || batch > number((Deployment) change.before(), ReleaseLabels.BATCH);
-        if (begins && batch > may) {
-            violations.add(
-                    CapacityInvariant.said(change) + " is in batch " + batch + ", approved are batches up to " + may);
+        int maxBatch = permitted(app);
+        boolean starts = change.before() == null || batch > number((Deployment) change.before(), ReleaseLabels.BATCH);
+        if (starts && batch > maxBatch) {
+            violations.add(CapacityInvariant.describe(change) + " is in batch " + batch
+                    + ", approved are batches up to " + maxBatch);
         }
     }
 

@@ -38,7 +38,7 @@ public final class FailoverInvariants {
             watched.forEach(namespace -> server.list(Kind.DEPLOYMENT, namespace, null).stream()
                     .filter(app -> !Workloads.isCanary(app))
                     .forEach(app -> app(namespace, app.getMetadata().getName())));
-            server.observe(change -> stored(server.cluster(), change));
+            server.observe(change -> onChange(server.cluster(), change));
         }
     }
 
@@ -50,7 +50,7 @@ public final class FailoverInvariants {
         });
     }
 
-    private void stored(String cluster, StoredChange<?> change) {
+    private void onChange(String cluster, StoredChange<?> change) {
         String namespace = change.object().getMetadata().getNamespace();
         if (namespace == null || !namespaces.containsKey(namespace)) {
             return;

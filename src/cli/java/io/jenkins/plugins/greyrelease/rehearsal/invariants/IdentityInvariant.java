@@ -33,12 +33,12 @@ final class IdentityInvariant implements Invariant {
         String mode = app.stable()
                 .map(each -> AppView.label(each, ReleaseLabels.MODE))
                 .orElse("");
-        List<String> these = written.getSpec().getTemplate().getSpec().getContainers().stream()
+        List<String> current = written.getSpec().getTemplate().getSpec().getContainers().stream()
                 .map(container -> identity(container.getImage()))
                 .toList();
-        List<String> known = images.putIfAbsent(app.app().name() + "/" + release + "/" + mode, these);
-        if (known != null && !known.equals(these)) {
-            violations.add(CapacityInvariant.said(change) + ": release " + release + " brings " + these
+        List<String> known = images.putIfAbsent(app.app().name() + "/" + release + "/" + mode, current);
+        if (known != null && !known.equals(current)) {
+            violations.add(CapacityInvariant.describe(change) + ": release " + release + " brings " + current
                     + ", elsewhere it brought " + known);
         }
     }

@@ -60,10 +60,10 @@ public final class Invariants {
         apps.add(view);
         AppIndex known = servers.get(server);
         if (known == null) {
-            AppIndex fresh = new AppIndex();
-            server.observe(change -> fresh.touchedBy(change).forEach(each -> stored(each, change)));
-            servers.put(server, fresh);
-            known = fresh;
+            AppIndex index = new AppIndex();
+            server.observe(change -> index.touchedBy(change).forEach(each -> onChange(each, change)));
+            servers.put(server, index);
+            known = index;
             watchTraffic(server);
         }
         known.add(view);
@@ -109,9 +109,11 @@ public final class Invariants {
         exposure.permit(cluster, app, batch);
     }
 
-    /** Called when another release of {@code app} starts in all clusters; see {@link #began(String, String)}. */
-    public void began(String app) {
-        apps.forEach(view -> exposure.began(view.cluster(), app));
+    /**
+     * Called when another release of {@code app} starts in all clusters; see {@link #releaseStarted(String, String)}.
+     */
+    public void releaseStarted(String app) {
+        apps.forEach(view -> exposure.reset(view.cluster(), app));
     }
 
     /**
@@ -119,7 +121,7 @@ public final class Invariants {
      * longer apply.
      */
     public void began(String cluster, String app) {
-        exposure.began(cluster, app);
+        exposure.reset(cluster, app);
     }
 
     /** Applies the limits of a release to its app in this cluster from this point on. */
@@ -176,13 +178,13 @@ public final class Invariants {
         }
     }
 
-    private void stored(AppView view, StoredChange<?> change) {
+    private void onChange(AppView view, StoredChange<?> change) {
         view.see(change);
         if (view.concerns(change)) {
             for (Invariant each : all) {
                 each.changed(view, change, violations.of(each.name(), view.cluster()));
             }
-            view.took(change);
+            view.afterChecks(change);
         }
     }
 }

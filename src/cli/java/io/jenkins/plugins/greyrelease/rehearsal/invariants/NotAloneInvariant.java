@@ -21,7 +21,7 @@ import java.util.TreeMap;
  */
 final class NotAloneInvariant implements Invariant {
     /** The value that another client wrote last, by cluster, object and field. */
-    private final Map<String, Object> theirs = new TreeMap<>();
+    private final Map<String, Object> externalValues = new TreeMap<>();
 
     @Override
     public String name() {
@@ -42,33 +42,34 @@ final class NotAloneInvariant implements Invariant {
         Map<String, Object> after = fields(change.after());
         String object = app.cluster() + "/" + app.app().namespace() + "/"
                 + change.kind().named(change.object().getMetadata().getName()) + " ";
-        after.forEach((field, is) -> {
-            if (!Objects.equals(before.get(field), is)) {
-                judge(app, change, object, field, is, violations);
+        after.forEach((field, value) -> {
+            if (!Objects.equals(before.get(field), value)) {
+                checkField(app, change, object, field, value, violations);
             }
         });
     }
 
-    private void judge(AppView app, StoredChange<?> change, String object, String field, Object is, Report violations) {
+    private void checkField(
+            AppView app, StoredChange<?> change, String object, String field, Object value, Report violations) {
         boolean released = app.stable()
                 .map(each -> AppView.label(each, ReleaseLabels.RELEASE) != null)
                 .orElse(false);
         if (!app.byUs()) {
             if (released) {
-                theirs.put(object + field, String.valueOf(is));
+                externalValues.put(object + field, String.valueOf(value));
             }
             return;
         }
-        Object lastTheirs = theirs.remove(object + field);
-        if (lastTheirs != null && !lastTheirs.equals(String.valueOf(is))) {
-            violations.add(CapacityInvariant.said(change) + " overwrites what somebody else had written: " + field);
+        Object externalValue = externalValues.remove(object + field);
+        if (externalValue != null && !externalValue.equals(String.valueOf(value))) {
+            violations.add(CapacityInvariant.describe(change) + " overwrites what somebody else had written: " + field);
         }
     }
 
     private static Map<String, Object> fields(HasMetadata object) {
         Map<String, Object> fields = new TreeMap<>();
         if (object instanceof Deployment deployment) {
-            fields.put("template", AppView.plain(deployment.getSpec().getTemplate()));
+            fields.put("template", AppView.withoutHash(deployment.getSpec().getTemplate()));
             if (AppView.label(object, ReleaseLabels.STEP) == null) {
                 fields.put("paused", Boolean.TRUE.equals(deployment.getSpec().getPaused()));
             }

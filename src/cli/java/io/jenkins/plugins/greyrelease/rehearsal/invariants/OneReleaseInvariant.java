@@ -33,13 +33,13 @@ final class OneReleaseInvariant implements Invariant {
         if (releases.size() > 1) {
             violations.add("canaries of releases " + releases + " at the same time");
         }
-        String mine = AppView.label(written, ReleaseLabels.RELEASE);
+        String release = AppView.label(written, ReleaseLabels.RELEASE);
         String lock = app.stable()
                 .map(each -> AppView.label(each, ReleaseLabels.RELEASE))
-                .orElse(mine);
-        if (mine != null && !mine.equals(lock)) {
-            violations.add(CapacityInvariant.said(change) + " for release " + mine + " while the lock is held by "
-                    + (lock == null ? "nobody" : lock));
+                .orElse(release);
+        if (release != null && !release.equals(lock)) {
+            violations.add(CapacityInvariant.describe(change) + " for release " + release
+                    + " while the lock is held by " + (lock == null ? "nobody" : lock));
         }
     }
 }

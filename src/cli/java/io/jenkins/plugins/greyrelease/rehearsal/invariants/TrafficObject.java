@@ -47,7 +47,7 @@ final class TrafficObject {
     }
 
     /** Whether the object is a Service, a route, a policy or a ConfigMap with rules for proxies. */
-    static boolean isOne(HasMetadata object) {
+    static boolean isTrafficObject(HasMetadata object) {
         return object instanceof ConfigMap
                 ? AppView.label(object, PROXY_LABEL) != null
                 : object instanceof Service

@@ -48,7 +48,7 @@ final class TrafficView {
     }
 
     void stored(StoredChange<?> change, Violations violations) {
-        if (change.verb().equals("status") || !TrafficObject.isOne(change.object())) {
+        if (change.verb().equals("status") || !TrafficObject.isTrafficObject(change.object())) {
             if (current != null) {
                 invariants.forEach(each -> each.changed(this, change, violations.of(each.name(), api.cluster())));
             }
@@ -98,7 +98,7 @@ final class TrafficView {
         Map<String, TrafficObject> objects = new TreeMap<>();
         for (Kind<?> kind : TrafficObject.KINDS) {
             for (HasMetadata each : api.list(kind, namespace, null)) {
-                if (TrafficObject.isOne(each)) {
+                if (TrafficObject.isTrafficObject(each)) {
                     TrafficObject object = TrafficObject.of(each);
                     objects.put(object.key(), object);
                 }

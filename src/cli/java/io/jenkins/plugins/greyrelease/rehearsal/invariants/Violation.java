@@ -9,9 +9,9 @@ import java.time.Duration;
  * @param at virtual time since the start
  * @param what a human-readable description of the actual and the expected state
  */
-public record Violation(String invariant, String cluster, Duration at, String what) {
+public record Violation(String invariant, String cluster, Duration at, String message) {
     @Override
     public String toString() {
-        return at.toMillis() / 1000.0 + " s, cluster " + cluster + ": " + invariant + ": " + what;
+        return at.toMillis() / 1000.0 + " s, cluster " + cluster + ": " + invariant + ": " + message;
     }
 }

@@ -17,13 +17,13 @@ public final class Violations {
     }
 
     Report of(String invariant, String cluster) {
-        return what -> add(invariant, cluster, what);
+        return message -> add(invariant, cluster, message);
     }
 
-    void add(String invariant, String cluster, String what) {
+    void add(String invariant, String cluster, String message) {
         count++;
         if (found.size() < MOST) {
-            found.add(new Violation(invariant, cluster, time.elapsed(), what));
+            found.add(new Violation(invariant, cluster, time.elapsed(), message));
         }
     }
 

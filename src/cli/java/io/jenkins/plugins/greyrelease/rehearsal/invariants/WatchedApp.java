@@ -15,7 +15,7 @@ public record WatchedApp(String namespace, String name, String maxUnavailable, D
      * The minimum number of pods that must be available. With 10 desired pods and a maxUnavailable of 25 %, this is 10
      * - 2 = 8.
      */
-    int floor(int desired) {
+    int minAvailable(int desired) {
         int missing = maxUnavailable.endsWith("%")
                 ? Integer.parseInt(maxUnavailable.substring(0, maxUnavailable.length() - 1)) * desired / 100
                 : Integer.parseInt(maxUnavailable);

@@ -57,7 +57,7 @@ final class WritesInvariant implements AdmissionWebhook, StoredChange.Observer {
                 + object.getMetadata().getName();
         if (withoutProgress.merge(key, 1, Integer::sum) > MAX_WITHOUT_PROGRESS) {
             report(key + " was written more than " + MAX_WITHOUT_PROGRESS + " times while no pod came or went");
-        } else if (TrafficObject.isOne(object)) {
+        } else if (TrafficObject.isTrafficObject(object)) {
             Deque<Duration> times = recent.computeIfAbsent(key, first -> new ArrayDeque<>());
             times.addLast(time.elapsed());
             if (times.size() > MAX_BURST

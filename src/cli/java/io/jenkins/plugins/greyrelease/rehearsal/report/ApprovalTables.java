@@ -19,16 +19,16 @@ final class ApprovalTables {
     private ApprovalTables() {}
 
     static List<DomContent> of(List<Approval> approvals) {
-        return approvals.stream().<DomContent>map(ApprovalTables::one).toList();
+        return approvals.stream().<DomContent>map(ApprovalTables::section).toList();
     }
 
-    private static ContainerTag<?> one(Approval approval) {
+    private static ContainerTag<?> section(Approval approval) {
         List<DomContent> parts = new ArrayList<>();
         parts.add(h3(approval.message()));
         if (approval.ballot().ofRelease()) {
-            parts.add(p().with(ShortPaths.breakable(approval.ballot().words())));
+            parts.add(p().with(ShortPaths.breakable(approval.ballot().describe())));
         }
-        parts.add(p((approval.outcome().closed() ? "" : "waiting, ") + approval.words() + "; asked at "
+        parts.add(p((approval.outcome().closed() ? "" : "waiting, ") + approval.describe() + "; asked at "
                 + approval.asked()));
         if (!approval.casts().isEmpty()) {
             parts.add(ReportTables.scroll("Votes", votes(approval.casts())));
@@ -36,7 +36,7 @@ final class ApprovalTables {
         return div().withClass("approval").with(parts);
     }
 
-    private static String shown(Instant time) {
+    private static String format(Instant time) {
         return time.truncatedTo(ChronoUnit.SECONDS).toString();
     }
 
@@ -48,10 +48,10 @@ final class ApprovalTables {
                 casts,
                 cast -> List.of(
                         td(cast.vote().yes() ? "yes" : "no"),
-                        td(shown(cast.vote().at())).withClass("nowrap"),
+                        td(format(cast.vote().at())).withClass("nowrap"),
                         td(cast.vote().from()),
                         td(cast.vote().comment()),
-                        td(cast.refused().map(why -> "no: " + why).orElse("yes"))),
+                        td(cast.objectionText().map(reason -> "no: " + reason).orElse("yes"))),
                 cast -> cast.vote().person());
     }
 }

@@ -18,7 +18,7 @@ import java.util.List;
 /** Renders a chart for each app and cluster, and the legend. */
 final class PodCharts {
     /** If more than this many charts show no change, those charts are moved to a collapsed section. */
-    private static final int FEW = 3;
+    private static final int MAX_INLINE_UNCHANGED = 3;
 
     private final Trace trace;
     private final TimeAxis axis;
@@ -30,13 +30,13 @@ final class PodCharts {
     }
 
     List<DomContent> content() {
-        List<DomContent> lively = new ArrayList<>();
-        List<DomContent> still = new ArrayList<>();
-        boolean apart = stillOnes() > FEW;
+        List<DomContent> inline = new ArrayList<>();
+        List<DomContent> collapsed = new ArrayList<>();
+        boolean collapsesUnchanged = countUnchanged() > MAX_INLINE_UNCHANGED;
         for (String cluster : trace.clusters()) {
             for (String app : trace.appsIn(cluster)) {
                 List<PodSample> samples = trace.samplesOf(cluster, app);
-                (apart && samples.size() == 1 ? still : lively).add(chart(cluster, app, samples));
+                (collapsesUnchanged && samples.size() == 1 ? collapsed : inline).add(chart(cluster, app, samples));
             }
         }
         if (count == 0) {
@@ -44,18 +44,18 @@ final class PodCharts {
         }
         List<DomContent> all = new ArrayList<>();
         all.add(Legend.keys());
-        all.add(div().withClass("grey-charts").with(lively));
-        if (!still.isEmpty()) {
+        all.add(div().withClass("grey-charts").with(inline));
+        if (!collapsed.isEmpty()) {
             all.add(details()
                     .withClass("still")
                     .with(
-                            summary(still.size() + " charts in which no pod came or went"),
-                            div().withClass("grey-charts").with(still)));
+                            summary(collapsed.size() + " charts in which no pod came or went"),
+                            div().withClass("grey-charts").with(collapsed)));
         }
         return all;
     }
 
-    private long stillOnes() {
+    private long countUnchanged() {
         return trace.clusters().stream()
                 .flatMap(cluster -> trace.appsIn(cluster).stream().map(app -> trace.samplesOf(cluster, app)))
                 .filter(samples -> samples.size() == 1)

@@ -145,7 +145,7 @@ public final class Report {
             facts.put("Pipeline", trace.result());
         }
         facts.put("Clusters", Integer.toString(trace.clusters().size()));
-        String took = Durations.words(trace.length());
+        String took = Durations.describe(trace.length());
         if (trace.rehearsed()) {
             facts.put("Virtual time", took);
             facts.put("Invariants checked at", trace.simulation().events() + " events");

@@ -64,12 +64,12 @@ final class ReportTables {
                                         .attr("data-label", "from"),
                                 td(code().with(ShortPaths.breakable(outcome.to())))
                                         .attr("data-label", "to"),
-                                td(Durations.words(outcome.took()))
+                                td(Durations.describe(outcome.took()))
                                         .withClass("number")
                                         .attr("data-label", "took"),
                                 outcome.rolledBackIn() == null
                                         ? td("–").withClass("number none")
-                                        : td(Durations.words(outcome.rolledBackIn()))
+                                        : td(Durations.describe(outcome.rolledBackIn()))
                                                 .withClass("number")
                                                 .attr("data-label", "back in"),
                                 td(outcome.remark()).attr("data-label", "")),

@@ -23,9 +23,9 @@ import java.util.Map;
 
 /** Renders the pipeline's steps as a table whose last column is a timeline bar. */
 final class StepTimeline {
-    private static final int DEEPEST = 6;
+    private static final int MAX_DEPTH = 6;
     /** The minimum bar width in percent, so that a step without duration is visible too. */
-    private static final double THIN = 0.7;
+    private static final double MIN_BAR_WIDTH = 0.7;
 
     private final TimeAxis axis;
     private final Duration end;
@@ -35,8 +35,8 @@ final class StepTimeline {
         this.axis = axis;
         this.end = trace.length();
         for (StepSpan step : trace.steps()) {
-            Integer above = step.parent() == null ? null : depths.get(step.parent());
-            depths.put(step.id(), above == null ? 0 : above + 1);
+            Integer parentDepth = step.parent() == null ? null : depths.get(step.parent());
+            depths.put(step.id(), parentDepth == null ? 0 : parentDepth + 1);
         }
     }
 
@@ -51,7 +51,7 @@ final class StepTimeline {
     }
 
     private ContainerTag<?> row(StepSpan step) {
-        int depth = Math.min(DEEPEST, depths.get(step.id()));
+        int depth = Math.min(MAX_DEPTH, depths.get(step.id()));
         String status = step.status().name().toLowerCase(Locale.ROOT);
         return tr().withClass("status-" + status)
                 .with(
@@ -67,19 +67,20 @@ final class StepTimeline {
                         td(ReportTables.statusSign(step.status()) + " " + status)
                                 .withClass("status"),
                         td(Durations.clock(step.start())).withClass("number"),
-                        td(step.end() == null ? "still running" : Durations.words(step.took()))
+                        td(step.end() == null ? "still running" : Durations.describe(step.took()))
                                 .withClass("number"),
                         td().withClass("bar-cell").with(bar(step)));
     }
 
     private ContainerTag<?> bar(StepSpan step) {
         double end = axis.percent(step.end() == null ? this.end : step.end());
-        double from = Math.min(axis.percent(step.start()), 100 - THIN);
+        double from = Math.min(axis.percent(step.start()), 100 - MIN_BAR_WIDTH);
         return tag("svg")
                 .attr("width", "100%")
                 .attr("height", "12")
                 .attr("class", "track")
                 .attr("aria-hidden", "true")
-                .with(Svg.rect(from, 15, Math.max(THIN, end - from), 70, "bar").attr("fill", "currentColor"));
+                .with(Svg.rect(from, 15, Math.max(MIN_BAR_WIDTH, end - from), 70, "bar")
+                        .attr("fill", "currentColor"));
     }
 }

@@ -25,7 +25,7 @@ import java.util.function.Consumer;
  * The same names give the same bytes.
  */
 public final class AssumedImages {
-    private static final int LAYER = 4000;
+    private static final int LAYER_BYTES = 4000;
 
     private AssumedImages() {}
 
@@ -50,9 +50,9 @@ public final class AssumedImages {
         }
     }
 
-    private static void delete(Path folder) {
+    private static void delete(Path directory) {
         try {
-            LayerMaker.delete(folder);
+            LayerMaker.delete(directory);
         } catch (IOException e) {
             throw new UncheckedIOException("a temporary folder of the rehearsal cannot be deleted", e);
         }
@@ -63,12 +63,12 @@ public final class AssumedImages {
      *
      * @return the reference by tag, because the image's real digest cannot be reproduced
      */
-    static ImageRef standsFor(ImageRef image, StandInRegistry registry) {
+    static ImageRef putPlaceholder(ImageRef image, StandInRegistry registry) {
         String tag = image.tag().orElse("rehearsed");
         registry.put(
                 image.repository(),
                 tag,
-                SampleImage.index(image.toString(), List.of("amd64", "arm64", "arm", "s390x", "ppc64le"), LAYER));
+                SampleImage.index(image.toString(), List.of("amd64", "arm64", "arm", "s390x", "ppc64le"), LAYER_BYTES));
         return new ImageRef(image.registry(), image.repository(), Optional.of(tag), Optional.empty());
     }
 }

@@ -44,10 +44,10 @@ final class AssumedObjects {
         this.manifests = manifests;
     }
 
-    /** @param demands the releases, whose new pod templates may reference additional objects */
-    static AssumedObjects of(Manifests manifests, List<ExpectedRelease> demands) {
+    /** @param releases the releases, whose new pod templates may reference additional objects */
+    static AssumedObjects of(Manifests manifests, List<ExpectedRelease> releases) {
         AssumedObjects assumed = new AssumedObjects(manifests);
-        Stream.concat(manifests.objects().stream(), demands.stream().flatMap(each -> each.manifest().stream()))
+        Stream.concat(manifests.objects().stream(), releases.stream().flatMap(each -> each.manifest().stream()))
                 .forEach(each -> {
                     Object spec = ObjectShape.get(each, "spec");
                     Object template = spec == null ? null : ObjectShape.get(spec, "template");
@@ -96,7 +96,7 @@ final class AssumedObjects {
         spec.getVolumes().forEach(each -> claim(namespace, each));
         spec.getReadinessGates().stream()
                 .map(each -> each.getConditionType())
-                .filter(ReadinessGates::isLoadBalancers)
+                .filter(ReadinessGates::isSetByLoadBalancer)
                 .map(each -> "a load balancer that sets " + each)
                 .filter(each -> !gates.contains(each))
                 .forEach(gates::add);
@@ -138,18 +138,18 @@ final class AssumedObjects {
     private HasMetadata add(HasMetadata object) {
         String name = object.getMetadata().getName();
         String namespace = object.getMetadata().getNamespace();
-        boolean there = manifests.objects().stream()
+        boolean exists = manifests.objects().stream()
                 .anyMatch(each -> each.getKind().equals(object.getKind())
                         && each.getMetadata().getName().equals(name)
                         && (namespace == null
                                 || namespace.equals(each.getMetadata().getNamespace())));
-        if (there) {
+        if (exists) {
             return null;
         }
-        String words = kind(object).named(name)
+        String description = kind(object).named(name)
                 + (namespace == null ? "" : " in " + namespace)
                 + (object instanceof PersistentVolumeClaim ? " (ReadWriteMany)" : "");
-        return objects.computeIfAbsent(words, same -> object);
+        return objects.computeIfAbsent(description, same -> object);
     }
 
     private static ObjectMeta meta(String namespace, String name) {

@@ -26,16 +26,16 @@ public final class ClusterFaults implements FaultTarget {
     private static final String QUOTA = "rehearsed-quota";
 
     private final SimulatedCluster cluster;
-    private final List<ExpectedRelease> demands;
+    private final List<ExpectedRelease> releases;
     private final Scheduler time;
 
     /**
-     * @param demands the releases that the pipeline will request, which determine the apps and images that faults apply
-     *     to
+     * @param releases the releases that the pipeline will request, which determine the apps and images that faults
+     *     apply to
      */
-    public ClusterFaults(SimulatedCluster cluster, List<ExpectedRelease> demands, Scheduler time) {
+    public ClusterFaults(SimulatedCluster cluster, List<ExpectedRelease> releases, Scheduler time) {
         this.cluster = cluster;
-        this.demands = demands;
+        this.releases = releases;
         this.time = time;
     }
 
@@ -47,7 +47,7 @@ public final class ClusterFaults implements FaultTarget {
     @Override
     public Runnable begin(FaultSpec fault) {
         if (fault instanceof FaultSpec.BrokenImage broken) {
-            return newImages(usual -> broken(usual, broken));
+            return newImages(behaviour -> broken(behaviour, broken));
         } else if (fault instanceof FaultSpec.SlowStart slow) {
             return newImages(usual -> usual.startsIn(slow.startUp()));
         } else if (fault instanceof FaultSpec.NodeLoss loss) {
@@ -56,22 +56,22 @@ public final class ClusterFaults implements FaultTarget {
             cluster.port().down();
             return cluster.port()::up;
         } else if (fault instanceof FaultSpec.SlowApi slow) {
-            return cluster.port().begin(Fault.always(Fault.ANY, Fault.slow(slow.extra())))::end;
+            return cluster.port().start(Fault.always(Fault.ANY, Fault.slow(slow.extra())))::end;
         } else if (fault instanceof FaultSpec.SlowWrites slow) {
-            return cluster.port().begin(Fault.always(Fault.ADMITTED, new FaultEffect.Admission(slow.length())))::end;
+            return cluster.port().start(Fault.always(Fault.ADMITTED, new FaultEffect.Admission(slow.length())))::end;
         } else if (fault instanceof FaultSpec.ApiErrors errors) {
             if (errors.answer() == FaultSpec.Answer.NOT_THERE) {
                 cluster.port().loseWatches();
             }
-            return cluster.port().begin(errors(errors))::end;
+            return cluster.port().start(errors(errors))::end;
         } else if (fault instanceof FaultSpec.Quota quota) {
             return quota(quota.pods());
         } else if (fault instanceof FaultSpec.Edit edit) {
-            demands.stream()
+            releases.stream()
                     .map(ExpectedRelease::key)
                     .distinct()
                     .filter(key -> edit.app().map(key::equals).orElse(true))
-                    .forEach(key -> new ExternalEdit(cluster.server(), key).make(edit));
+                    .forEach(key -> new ExternalEdit(cluster.server(), key).apply(edit));
             return () -> {};
         } else if (fault instanceof FaultSpec.LoadSpike spike) {
             load(spike.factor());
@@ -80,25 +80,25 @@ public final class ClusterFaults implements FaultTarget {
         throw new IllegalArgumentException("no way to let this happen: " + fault);
     }
 
-    private static ImageBehaviour broken(ImageBehaviour usual, FaultSpec.BrokenImage broken) {
+    private static ImageBehaviour broken(ImageBehaviour behaviour, FaultSpec.BrokenImage broken) {
         return switch (broken.how()) {
-            case NEVER_PULLS -> usual.pullsNever();
-            case NEVER_READY -> usual.neverReady();
-            case LOGS_ERRORS -> usual.logsErrors();
-            case INIT_FAILS -> usual.failsInit();
-            case CRASHES -> usual.crashesAfter(broken.after());
+            case NEVER_PULLS -> behaviour.pullsNever();
+            case NEVER_READY -> behaviour.neverReady();
+            case LOGS_ERRORS -> behaviour.logsErrors();
+            case INIT_FAILS -> behaviour.failsInit();
+            case CRASHES -> behaviour.crashesAfter(broken.after());
         };
     }
 
     private Runnable newImages(UnaryOperator<ImageBehaviour> change) {
         Map<String, ImageBehaviour> before = new TreeMap<>();
-        for (ExpectedRelease demand : demands) {
-            demand.newImages()
+        for (ExpectedRelease release : releases) {
+            release.newImages()
                     .forEach(image -> before.put(
                             SimulatedRegistries.anywhere(image),
                             cluster.images().of(image)));
         }
-        before.forEach((image, usual) -> cluster.images().set(image, change.apply(usual)));
+        before.forEach((image, behaviour) -> cluster.images().set(image, change.apply(behaviour)));
         return () -> before.forEach(cluster.images()::set);
     }
 
@@ -126,8 +126,8 @@ public final class ClusterFaults implements FaultTarget {
         cluster.server()
                 .list(Kind.NODE, null, null)
                 .forEach(node -> pods.put(node.getMetadata().getName(), 0));
-        for (ExpectedRelease demand : demands) {
-            for (Pod pod : podsOf(demand)) {
+        for (ExpectedRelease release : releases) {
+            for (Pod pod : podsOf(release)) {
                 if (pod.getSpec().getNodeName() != null) {
                     pods.merge(pod.getSpec().getNodeName(), 1, Integer::sum);
                 }
@@ -138,14 +138,14 @@ public final class ClusterFaults implements FaultTarget {
         return nodes;
     }
 
-    private List<Pod> podsOf(ExpectedRelease demand) {
+    private List<Pod> podsOf(ExpectedRelease release) {
         ApiServer server = cluster.server();
-        return server.find(Kind.DEPLOYMENT, demand.namespace(), demand.app()).stream()
+        return server.find(Kind.DEPLOYMENT, release.namespace(), release.app()).stream()
                 .flatMap(deployment ->
                         server
                                 .list(
                                         Kind.POD,
-                                        demand.namespace(),
+                                        release.namespace(),
                                         deployment.getSpec().getSelector())
                                 .stream())
                 .toList();
@@ -153,7 +153,7 @@ public final class ClusterFaults implements FaultTarget {
 
     private Runnable quota(int pods) {
         List<String> namespaces =
-                demands.stream().map(ExpectedRelease::namespace).distinct().toList();
+                releases.stream().map(ExpectedRelease::namespace).distinct().toList();
         namespaces.forEach(namespace -> cluster.server()
                 .create(
                         SimulatedCluster.OWNER,
@@ -172,7 +172,7 @@ public final class ClusterFaults implements FaultTarget {
     }
 
     private void load(double factor) {
-        demands.forEach(
-                demand -> cluster.controllers().load().times(demand.namespace(), demand.app(), factor, time.elapsed()));
+        releases.forEach(release ->
+                cluster.controllers().load().times(release.namespace(), release.app(), factor, time.elapsed()));
     }
 }

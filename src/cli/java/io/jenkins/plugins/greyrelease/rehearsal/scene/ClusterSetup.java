@@ -30,24 +30,24 @@ import java.util.stream.Stream;
  * @param assumed descriptions of objects that pods need but the manifests lack
  */
 public record ClusterSetup(SimulatedFleet fleet, List<String> remarks, List<String> assumed) {
-    private static final Duration LONGEST = Duration.ofMinutes(15);
+    private static final Duration SETTLE_TIMEOUT = Duration.ofMinutes(15);
     private static final String ONLY_CLUSTER = "cluster-1";
 
     /**
      * Builds the clusters of the fleet, or else the clusters that the steps name. Then loads the manifests, or else
      * generates the apps that the releases name, and waits until all workloads are running.
      */
-    public static ClusterSetup set(
+    public static ClusterSetup create(
             Optional<FleetSpec> fleet,
             Optional<Manifests> manifests,
             Discovery.Found found,
             VirtualTime time,
             RandomGenerator random) {
         List<String> remarks = new ArrayList<>();
-        List<ExpectedRelease> demands = found.demands();
+        List<ExpectedRelease> releases = found.releases();
         List<ClusterSpec> specs = fleet.map(FleetSpec::clusters).orElseGet(() -> named(found, remarks));
         SimulatedFleet simulated = new SimulatedFleet(specs, time, random);
-        found.drained().forEach(drain -> makeUpNodes(simulated, specs, drain, remarks));
+        found.drained().forEach(drain -> generateNodes(simulated, specs, drain, remarks));
         found.drained().stream()
                 .filter(drain -> drain.reboots().orElse(false))
                 .flatMap(drain -> selected(specs, drain.clusters()).stream())
@@ -56,7 +56,7 @@ public record ClusterSetup(SimulatedFleet fleet, List<String> remarks, List<Stri
         List<String> assumed = new ArrayList<>();
         manifests.ifPresentOrElse(
                 all -> {
-                    AssumedObjects objects = AssumedObjects.of(all, demands);
+                    AssumedObjects objects = AssumedObjects.of(all, releases);
                     simulated.clusters().forEach(cluster -> {
                         objects.createIn(cluster);
                         cluster.apply(all);
@@ -69,11 +69,11 @@ public record ClusterSetup(SimulatedFleet fleet, List<String> remarks, List<Stri
                             .forEach(assumed::add);
                 },
                 () -> {
-                    makeUp(simulated, specs, demands, time, remarks);
-                    makeUpMoved(simulated, specs, found.moved(), remarks);
+                    generateApps(simulated, specs, releases, time, remarks);
+                    generateMovedApps(simulated, specs, found.moved(), remarks);
                 });
         simulated.clusters().forEach(SteadyLoad::on);
-        if (!simulated.settle(time, LONGEST)) {
+        if (!simulated.settle(time, SETTLE_TIMEOUT)) {
             remarks.add("not everything came up before the pipeline began: " + unsettled(simulated));
         }
         if (!assumed.isEmpty()) {
@@ -84,17 +84,17 @@ public record ClusterSetup(SimulatedFleet fleet, List<String> remarks, List<Stri
 
     private static List<ClusterSpec> named(Discovery.Found found, List<String> remarks) {
         List<String> names = Stream.concat(
-                        found.demands().stream().flatMap(demand -> demand.clusters().stream()),
+                        found.releases().stream().flatMap(release -> release.clusters().stream()),
                         found.clusters().stream())
                 .filter(name -> !name.contains(":"))
                 .distinct()
                 .toList();
-        List<String> made = names.isEmpty() ? List.of(ONLY_CLUSTER) : names;
-        remarks.add("no fleet was given: made up " + String.join(", ", made));
-        return FleetSpec.simulated(made).clusters();
+        List<String> generated = names.isEmpty() ? List.of(ONLY_CLUSTER) : names;
+        remarks.add("no fleet was given: made up " + String.join(", ", generated));
+        return FleetSpec.simulated(generated).clusters();
     }
 
-    private static void makeUpNodes(
+    private static void generateNodes(
             SimulatedFleet fleet, List<ClusterSpec> specs, NodeMaintenanceArgs drain, List<String> remarks) {
         for (ClusterSpec spec : selected(specs, drain.clusters())) {
             List<String> added = MadeUpNodes.add(fleet.cluster(spec.name()), spec.simulate(), drain.nodes());
@@ -104,36 +104,36 @@ public record ClusterSetup(SimulatedFleet fleet, List<String> remarks, List<Stri
         }
     }
 
-    private static void makeUp(
+    private static void generateApps(
             SimulatedFleet fleet,
             List<ClusterSpec> specs,
-            List<ExpectedRelease> demands,
+            List<ExpectedRelease> releases,
             VirtualTime time,
             List<String> remarks) {
-        Map<String, MadeUpApp> later = new LinkedHashMap<>();
-        for (ExpectedRelease demand : demands) {
-            for (ClusterSpec spec : selected(specs, demand.clusters())) {
-                MadeUpApp app = app(demand);
+        Map<String, MadeUpApp> needEarlierVersion = new LinkedHashMap<>();
+        for (ExpectedRelease release : releases) {
+            for (ClusterSpec spec : selected(specs, release.clusters())) {
+                MadeUpApp app = app(release);
                 SimulatedCluster cluster = fleet.cluster(spec.name());
                 if (!app.isIn(cluster.server())) {
                     app.createIn(cluster.server());
-                    MadeUpRoutes.create(cluster.server(), app, demand.routes());
-                    if (demand.goesBack()) {
-                        later.put(spec.name() + "/" + app.namespace() + "/" + app.name(), app);
+                    MadeUpRoutes.create(cluster.server(), app, release.routes());
+                    if (release.rollsBack()) {
+                        needEarlierVersion.put(spec.name() + "/" + app.namespace() + "/" + app.name(), app);
                     }
                 }
             }
         }
-        if (!later.isEmpty()) {
+        if (!needEarlierVersion.isEmpty()) {
             // A rollback needs an earlier version, so replace the first version with a second.
-            fleet.settle(time, LONGEST);
-            later.forEach((key, app) ->
+            fleet.settle(time, SETTLE_TIMEOUT);
+            needEarlierVersion.forEach((key, app) ->
                     app.moveTo(fleet.cluster(key.substring(0, key.indexOf('/'))).server(), app.name() + ":current"));
         }
-        if (!demands.isEmpty()) {
+        if (!releases.isEmpty()) {
             remarks.add("no manifests were given: made up " + MadeUpApp.PODS + " pods with a Service and a disruption"
                     + " budget in each cluster for "
-                    + demands.stream().map(ExpectedRelease::app).distinct().collect(Collectors.joining(", ")));
+                    + releases.stream().map(ExpectedRelease::app).distinct().collect(Collectors.joining(", ")));
         }
     }
 
@@ -141,11 +141,11 @@ public record ClusterSetup(SimulatedFleet fleet, List<String> remarks, List<Stri
      * Generates the apps that steps move to other clusters: the apps that any of those steps names, or else one per
      * namespace.
      */
-    private static void makeUpMoved(
+    private static void generateMovedApps(
             SimulatedFleet fleet, List<ClusterSpec> specs, List<ClusterFailoverArgs> moves, List<String> remarks) {
         Set<String> named = new TreeSet<>();
         moves.forEach(move -> named.addAll(move.apps()));
-        Set<String> made = new TreeSet<>();
+        Set<String> generated = new TreeSet<>();
         for (ClusterFailoverArgs move : moves) {
             for (ClusterSpec spec : selected(specs, move.clusters())) {
                 for (String namespace : move.namespaces()) {
@@ -153,24 +153,24 @@ public record ClusterSetup(SimulatedFleet fleet, List<String> remarks, List<Stri
                     boolean hasNamed =
                             named.stream().anyMatch(name -> !name.contains("/") || name.startsWith(namespace + "/"));
                     for (String name : hasNamed ? named : Set.of("app")) {
-                        makeUpMoved(fleet.cluster(spec.name()).server(), namespace, name, made);
+                        generateMovedApps(fleet.cluster(spec.name()).server(), namespace, name, generated);
                     }
                 }
             }
         }
-        if (!made.isEmpty()) {
+        if (!generated.isEmpty()) {
             remarks.add("no manifests were given: made up " + MadeUpApp.PODS + " pods in each cluster for "
-                    + String.join(", ", made));
+                    + String.join(", ", generated));
         }
     }
 
     /** @param name the name of a Deployment, optionally as {@code namespace/name} */
-    private static void makeUpMoved(ApiServer server, String namespace, String name, Set<String> made) {
+    private static void generateMovedApps(ApiServer server, String namespace, String name, Set<String> generated) {
         String app = name.substring(name.indexOf('/') + 1);
-        MadeUpApp one = new MadeUpApp(namespace, app, app, app + ":before");
-        if ((app.equals(name) || name.startsWith(namespace + "/")) && !one.isIn(server)) {
-            one.createIn(server);
-            made.add(namespace + "/" + app);
+        MadeUpApp generatedApp = new MadeUpApp(namespace, app, app, app + ":before");
+        if ((app.equals(name) || name.startsWith(namespace + "/")) && !generatedApp.isIn(server)) {
+            generatedApp.createIn(server);
+            generated.add(namespace + "/" + app);
         }
     }
 
@@ -178,15 +178,15 @@ public record ClusterSetup(SimulatedFleet fleet, List<String> remarks, List<Stri
     private static List<ClusterSpec> selected(List<ClusterSpec> specs, List<String> clusters) {
         Problems problems = new Problems();
         List<ClusterSpec> selected = ClusterSelection.of(specs, clusters, problems);
-        return problems.none() ? selected : List.of();
+        return problems.isEmpty() ? selected : List.of();
     }
 
-    private static MadeUpApp app(ExpectedRelease demand) {
-        String image = demand.newImages().stream()
+    private static MadeUpApp app(ExpectedRelease release) {
+        String image = release.newImages().stream()
                 .findFirst()
                 .map(MadeUpApp::imageBefore)
-                .orElse(demand.app() + ":before");
-        String container = demand.manifest()
+                .orElse(release.app() + ":before");
+        String container = release.manifest()
                 .map(deployment -> deployment
                         .getSpec()
                         .getTemplate()
@@ -194,9 +194,9 @@ public record ClusterSetup(SimulatedFleet fleet, List<String> remarks, List<Stri
                         .getContainers()
                         .get(0)
                         .getName())
-                .or(demand::container)
-                .orElse(demand.app());
-        return new MadeUpApp(demand.namespace(), demand.app(), container, image, demand.reads());
+                .or(release::container)
+                .orElse(release.app());
+        return new MadeUpApp(release.namespace(), release.app(), container, image, release.requiredConfigMap());
     }
 
     private static String unsettled(SimulatedFleet fleet) {

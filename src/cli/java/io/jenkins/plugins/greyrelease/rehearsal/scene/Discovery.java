@@ -47,10 +47,10 @@ import java.util.function.BiConsumer;
  * are not found.
  */
 public final class Discovery {
-    private static final Duration LONGEST = Duration.ofDays(2);
-    private static final int MOST_EVENTS = 200_000;
+    private static final Duration TIME_LIMIT = Duration.ofDays(2);
+    private static final int MAX_EVENTS = 200_000;
     /** More events than a pipeline has, unless it waits for an answer that never comes. */
-    private static final int SHORT = 20_000;
+    private static final int MAX_TRIAL_EVENTS = 20_000;
 
     private Discovery() {}
 
@@ -64,11 +64,11 @@ public final class Discovery {
      * @param brought the images that steps copy to other registries, as the steps name them
      */
     public record Found(
-            List<ExpectedRelease> demands,
+            List<ExpectedRelease> releases,
             List<String> clusters,
             List<NodeMaintenanceArgs> drained,
             List<ClusterFailoverArgs> moved,
-            List<String> brought) {
+            List<String> copiedImages) {
 
         /**
          * The namespace for manifest objects that specify none. This is the namespace of the releases if they all use
@@ -76,7 +76,7 @@ public final class Discovery {
          */
         public String namespace() {
             List<String> all =
-                    demands.stream().map(ExpectedRelease::namespace).distinct().toList();
+                    releases.stream().map(ExpectedRelease::namespace).distinct().toList();
             return all.size() == 1 ? all.get(0) : "default";
         }
     }
@@ -94,32 +94,33 @@ public final class Discovery {
      * @throws io.jenkins.plugins.greyrelease.pipeline.spi.UsageError if the Jenkinsfile is invalid
      */
     public static Found of(String text, String name, PipelineOptions options) {
-        return heard(text, name, options, new Silence(), MOST_EVENTS).found();
+        return discover(text, name, options, new Silence(), MAX_EVENTS).found();
     }
 
     /** Runs the discovery with a lower limit on events. */
-    static Heard heard(String text, String name, PipelineOptions options, PipelineListener listener) {
-        return heard(text, name, options, listener, SHORT);
+    static Heard discover(String text, String name, PipelineOptions options, PipelineListener listener) {
+        return discover(text, name, options, listener, MAX_TRIAL_EVENTS);
     }
 
-    private static Heard heard(String text, String name, PipelineOptions options, PipelineListener listener, int most) {
-        List<ExpectedRelease> demands = new ArrayList<>();
+    private static Heard discover(
+            String text, String name, PipelineOptions options, PipelineListener listener, int maxEvents) {
+        List<ExpectedRelease> releases = new ArrayList<>();
         List<StepTask> tasks = new ArrayList<>();
         Optional<PipelineOutcome> outcome =
-                run(Pipeline.load(text, name, registry(demands, tasks), options), listener, most);
-        return new Heard(found(demands, tasks), outcome);
+                run(Pipeline.load(text, name, registry(releases, tasks), options), listener, maxEvents);
+        return new Heard(found(releases, tasks), outcome);
     }
 
-    private static Found found(List<ExpectedRelease> demands, List<StepTask> tasks) {
-        tasks.forEach(task -> task.app().ifPresent(app -> demands.add(running(task, app))));
-        if (demands.isEmpty()) {
+    private static Found found(List<ExpectedRelease> releases, List<StepTask> tasks) {
+        tasks.forEach(task -> task.app().ifPresent(app -> releases.add(running(task, app))));
+        if (releases.isEmpty()) {
             // A step that inspects all apps needs at least one app.
             tasks.stream()
                     .filter(task -> task instanceof CapacityAdviceArgs || task instanceof PdbGuardArgs)
-                    .forEach(task -> demands.add(running(task, "web")));
+                    .forEach(task -> releases.add(running(task, "web")));
         }
         return new Found(
-                demands,
+                releases,
                 tasks.stream().flatMap(e -> e.clusters().stream()).toList(),
                 tasks.stream()
                         .filter(NodeMaintenanceArgs.class::isInstance)
@@ -137,10 +138,10 @@ public final class Discovery {
     }
 
     /** Runs the pipeline with steps that have no effect. */
-    private static Optional<PipelineOutcome> run(Pipeline pipeline, PipelineListener listener, int most) {
+    private static Optional<PipelineOutcome> run(Pipeline pipeline, PipelineListener listener, int maxEvents) {
         VirtualTime time = new VirtualTime();
         PipelineRun run = pipeline.start(time, listener);
-        time.runUntil(() -> run.done().isDone() || time.executed() > most, LONGEST);
+        time.runUntil(() -> run.done().isDone() || time.executed() > maxEvents, TIME_LIMIT);
         return Optional.ofNullable(run.done().getNow(null));
     }
 
@@ -151,16 +152,16 @@ public final class Discovery {
                 namespace, app, task.clusters(), Optional.empty(), Optional.of(app + ":2"), Optional.empty());
     }
 
-    private static StepRegistry registry(List<ExpectedRelease> demands, List<StepTask> tasks) {
+    private static StepRegistry registry(List<ExpectedRelease> releases, List<StepTask> tasks) {
         StepRegistry registry = CommonSteps.registry(InputGate.ALWAYS);
         for (StepSpec spec : StepCatalog.all()) {
             registry = registry.with(new Listening(spec, (context, given) -> {
                 if (ReleaseRequest.isNew(spec)) {
                     ReleaseRequest request = ReleaseRequest.of(spec, UnknownFiles.replaced(context, spec, given));
-                    demands.add(release(context, ((ReleaseRequest.Canary) request).args()));
+                    releases.add(release(context, ((ReleaseRequest.Canary) request).args()));
                 } else if (spec == StepCatalog.ROLLBACK) {
                     RollbackArgs args = RollbackArgs.from(given);
-                    demands.add(new ExpectedRelease(
+                    releases.add(new ExpectedRelease(
                             args.namespace(),
                             args.app(),
                             args.clusters(),

@@ -24,8 +24,8 @@ public record ExpectedRelease(
         Optional<String> image,
         Optional<Deployment> manifest,
         List<String> routes,
-        boolean more,
-        Optional<String> reads) {
+        boolean hasConfigOrPatch,
+        Optional<String> requiredConfigMap) {
     public ExpectedRelease {
         clusters = List.copyOf(clusters);
         routes = List.copyOf(routes);
@@ -58,7 +58,7 @@ public record ExpectedRelease(
     }
 
     /** Whether the release rolls back to an earlier version. */
-    boolean goesBack() {
-        return newImages().isEmpty() && !more;
+    boolean rollsBack() {
+        return newImages().isEmpty() && !hasConfigOrPatch;
     }
 }

@@ -23,7 +23,7 @@ final class ExternalEdit {
         this.app = key.substring(key.indexOf('/') + 1);
     }
 
-    void make(FaultSpec.Edit edit) {
+    void apply(FaultSpec.Edit edit) {
         switch (edit.kind()) {
             case SCALE ->
                 stable(deployment ->

@@ -14,7 +14,7 @@ import java.util.Map;
 public final class FleetPods implements MonitoredPods {
     private final List<SimulatedCluster> clusters;
     /** The cluster of each pod that {@link #in} has returned, by uid. */
-    private final Map<String, SimulatedCluster> homes = new HashMap<>();
+    private final Map<String, SimulatedCluster> clusterByUid = new HashMap<>();
 
     public FleetPods(Collection<SimulatedCluster> clusters) {
         this.clusters = List.copyOf(clusters);
@@ -25,7 +25,7 @@ public final class FleetPods implements MonitoredPods {
         List<Pod> all = new ArrayList<>();
         for (SimulatedCluster cluster : clusters) {
             for (Pod pod : cluster.server().list(Kind.POD, namespace, null)) {
-                homes.put(pod.getMetadata().getUid(), cluster);
+                clusterByUid.put(pod.getMetadata().getUid(), cluster);
                 all.add(pod);
             }
         }
@@ -34,11 +34,11 @@ public final class FleetPods implements MonitoredPods {
 
     @Override
     public double load(Pod pod) {
-        return homes.get(pod.getMetadata().getUid()).loads().of(pod);
+        return clusterByUid.get(pod.getMetadata().getUid()).loads().of(pod);
     }
 
     @Override
     public String cluster(Pod pod) {
-        return homes.get(pod.getMetadata().getUid()).name();
+        return clusterByUid.get(pod.getMetadata().getUid()).name();
     }
 }

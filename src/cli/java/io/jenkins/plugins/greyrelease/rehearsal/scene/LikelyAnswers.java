@@ -25,16 +25,16 @@ import java.util.function.Supplier;
  * answer that affected control flow is inverted, or the last missing variable is assumed to be set.
  */
 public final class LikelyAnswers {
-    private static final int MOST_RUNS = 25;
+    private static final int MAX_RUNS = 25;
 
     private final String text;
     private final String name;
-    private final Supplier<PipelineOptions> surroundings;
+    private final Supplier<PipelineOptions> options;
 
-    private LikelyAnswers(String text, String name, Supplier<PipelineOptions> surroundings) {
+    private LikelyAnswers(String text, String name, Supplier<PipelineOptions> options) {
         this.text = text;
         this.name = name;
-        this.surroundings = surroundings;
+        this.options = options;
     }
 
     /**
@@ -51,8 +51,8 @@ public final class LikelyAnswers {
      *
      * @throws UsageError if the Jenkinsfile is invalid
      */
-    public static Likely of(String text, String name, Supplier<PipelineOptions> surroundings) {
-        return new LikelyAnswers(text, name, surroundings).search();
+    public static Likely of(String text, String name, Supplier<PipelineOptions> options) {
+        return new LikelyAnswers(text, name, options).search();
     }
 
     /**
@@ -74,13 +74,13 @@ public final class LikelyAnswers {
         Map<String, String> chosen = new TreeMap<>();
         Set<Choice> tried = new HashSet<>();
         Trial last = run(chosen);
-        for (int runs = 1; runs < MOST_RUNS && last.end().isPresent(); runs++) {
+        for (int runs = 1; runs < MAX_RUNS && last.end().isPresent(); runs++) {
             Optional<Choice> next = last.choices().stream()
                     .filter(choice -> !chosen.containsKey(choice.call()))
                     .filter(tried::add)
                     .findFirst();
             if (next.isEmpty()) {
-                return asUsual();
+                return withDefaults();
             }
             chosen.put(next.get().call(), next.get().text());
             Trial other = run(chosen);
@@ -93,20 +93,20 @@ public final class LikelyAnswers {
                 last = other;
             }
         }
-        return last.end().isEmpty() ? new Likely(chosen, last.found()) : asUsual();
+        return last.end().isEmpty() ? new Likely(chosen, last.found()) : withDefaults();
     }
 
     /**
      * Repeats the discovery with default assumptions, because a failed trial may have been cut off before it reached
      * every step.
      */
-    private Likely asUsual() {
-        return new Likely(Map.of(), Discovery.of(text, name, surroundings.get()));
+    private Likely withDefaults() {
+        return new Likely(Map.of(), Discovery.of(text, name, options.get()));
     }
 
     private Trial run(Map<String, String> contrary) {
         Map<String, Set<String>> texts = new LinkedHashMap<>();
-        Discovery.Heard heard = Discovery.heard(text, name, surroundings.get().contrary(contrary), new Silence() {
+        Discovery.Heard discovery = Discovery.discover(text, name, options.get().contrary(contrary), new Silence() {
             @Override
             public void decided(Assumption assumption) {
                 texts.computeIfAbsent(assumption.key(), key -> new LinkedHashSet<>());
@@ -130,16 +130,16 @@ public final class LikelyAnswers {
             texts.get(key).forEach(each -> choices.add(new Choice(key, each)));
             choices.add(new Choice(key, ""));
         });
-        return new Trial(end(heard.outcome()), choices, heard.found());
+        return new Trial(end(discovery.outcome()), choices, discovery.found());
     }
 
     private static Optional<String> end(Optional<PipelineOutcome> outcome) {
         if (outcome.isEmpty()) {
             return Optional.of("no end");
         }
-        boolean well =
+        boolean succeeded =
                 outcome.get().result() == BuildResult.SUCCESS || outcome.get().result() == BuildResult.UNSTABLE;
-        return well
+        return succeeded
                 ? Optional.empty()
                 : Optional.of(outcome.get()
                         .failure()

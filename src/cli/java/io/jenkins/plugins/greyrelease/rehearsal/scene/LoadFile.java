@@ -62,7 +62,7 @@ public record LoadFile(Map<String, Map<String, LoadTrace>> loads) {
      *
      * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException listing the apps that no cluster has
      */
-    public void on(SimulatedFleet fleet, Duration now) {
+    public void applyTo(SimulatedFleet fleet, Duration now) {
         Problems problems = new Problems();
         for (String app : loads.keySet()) {
             boolean known = fleet.clusters().stream()

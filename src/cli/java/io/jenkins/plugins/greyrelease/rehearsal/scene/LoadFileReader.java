@@ -16,7 +16,7 @@ import java.util.TreeMap;
 /** Parses a {@link LoadFile} and collects all its problems. */
 final class LoadFileReader {
     private static final List<String> COLUMNS = List.of("time", "app", "load", "metric");
-    private static final int NEEDED = 3;
+    private static final int REQUIRED_COLUMNS = 3;
 
     private final String file;
     private final Problems problems = new Problems();
@@ -42,7 +42,7 @@ final class LoadFileReader {
             }
             first = false;
         }
-        if (points.isEmpty() && problems.none()) {
+        if (points.isEmpty() && problems.isEmpty()) {
             problems.add(
                     file + ": there is no line of load; wanted are lines 'time,app,load', such as '10m,cart,1800'");
         }
@@ -59,7 +59,7 @@ final class LoadFileReader {
     private boolean heading(Row row) {
         List<String> names =
                 row.fields().stream().map(name -> name.toLowerCase(Locale.ROOT)).toList();
-        if (!names.containsAll(COLUMNS.subList(0, NEEDED))) {
+        if (!names.containsAll(COLUMNS.subList(0, REQUIRED_COLUMNS))) {
             return false;
         }
         columns = names;

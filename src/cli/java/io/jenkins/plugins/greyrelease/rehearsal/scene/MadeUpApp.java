@@ -21,12 +21,12 @@ import java.util.Optional;
  * @param container the name of the only container
  * @param reads a ConfigMap that the pods read, if any
  */
-public record MadeUpApp(String namespace, String name, String container, String image, Optional<String> reads) {
+public record MadeUpApp(String namespace, String name, String container, String image, Optional<String> configMap) {
     /** The number of pods of a generated app. */
     static final int PODS = 10;
 
     private static final int PORT = 8080;
-    private static final int LONGEST_LABEL = 63;
+    private static final int MAX_LABEL_LENGTH = 63;
     private static final String VOLUME = "config";
 
     /** Creates an app whose pods read no ConfigMap. */
@@ -46,7 +46,7 @@ public record MadeUpApp(String namespace, String name, String container, String 
 
     /** Creates the app's objects. */
     public void createIn(ApiServer server) {
-        reads.ifPresent(map -> server.create(
+        configMap.ifPresent(map -> server.create(
                 SimulatedCluster.OWNER,
                 Kind.CONFIG_MAP,
                 new ConfigMapBuilder()
@@ -124,14 +124,15 @@ public record MadeUpApp(String namespace, String name, String container, String 
 
     /** Labels, containers and Services have a lower limit on name length than Deployments. */
     private static String shortened(String name) {
-        return name.substring(0, Math.min(name.length(), LONGEST_LABEL))
+        return name.substring(0, Math.min(name.length(), MAX_LABEL_LENGTH))
                 .replace('.', '-')
                 .replaceFirst("-+$", "");
     }
 
     private Deployment deployment() {
         Deployment plain = plain();
-        return reads.map(map -> plain.edit()
+        return configMap
+                .map(map -> plain.edit()
                         .editSpec()
                         .editTemplate()
                         .editSpec()

@@ -16,7 +16,7 @@ import java.util.TreeMap;
  */
 final class MadeUpNodes {
     /** The number of nodes to generate for a label that no node has. */
-    private static final int OF_A_LABEL = 2;
+    private static final int NODES_PER_LABEL = 2;
 
     private MadeUpNodes() {}
 
@@ -32,11 +32,11 @@ final class MadeUpNodes {
             boolean label = term.contains("=");
             List<Node> known = cluster.server().list(Kind.NODE, null, null);
             Map<String, String> labels = labels(term);
-            boolean there = known.stream()
+            boolean exists = known.stream()
                     .anyMatch(node -> label
                             ? node.getMetadata().getLabels().entrySet().containsAll(labels.entrySet())
                             : term.equals(node.getMetadata().getName()));
-            for (int i = 0; !there && i < (label ? OF_A_LABEL : 1); i++) {
+            for (int i = 0; !exists && i < (label ? NODES_PER_LABEL : 1); i++) {
                 int number = known.size() + i;
                 String name = label ? cluster.name() + "-node-" + (number + 1) : term;
                 String rack = "rack-" + (number % machines.racks() + 1);

@@ -13,8 +13,8 @@ import java.time.Duration;
  * rehearsal. A node goes down after the block has ended, as it would after {@code ssh NODE sudo reboot}.
  */
 final class RebootedNodes {
-    private static final Duration STOPS = Duration.ofSeconds(3);
-    private static final Duration AWAY = Duration.ofMinutes(2);
+    private static final Duration SHUTDOWN_DELAY = Duration.ofSeconds(3);
+    private static final Duration DOWNTIME = Duration.ofMinutes(2);
 
     private final Kubelet kubelet;
     private final Scheduler time;
@@ -26,24 +26,24 @@ final class RebootedNodes {
 
     static void in(SimulatedCluster cluster, Scheduler time) {
         RebootedNodes nodes = new RebootedNodes(cluster.controllers().kubelet(), time);
-        cluster.server().observe(nodes::stored);
+        cluster.server().observe(nodes::onChange);
     }
 
-    private void stored(StoredChange<?> change) {
+    private void onChange(StoredChange<?> change) {
         if (change.before() instanceof Node before
                 && change.after() instanceof Node after
-                && !returns(before)
-                && returns(after)) {
+                && !isReturning(before)
+                && isReturning(after)) {
             String name = after.getMetadata().getName();
-            time.after(STOPS, () -> {
+            time.after(SHUTDOWN_DELAY, () -> {
                 kubelet.nodeDown(name);
-                time.after(AWAY, () -> kubelet.nodeBack(name));
+                time.after(DOWNTIME, () -> kubelet.nodeBack(name));
             });
         }
     }
 
-    private static boolean returns(Node node) {
-        return NodeLabels.on(node)
+    private static boolean isReturning(Node node) {
+        return NodeLabels.read(node)
                 .filter(mark -> mark.phase() == NodeLabels.Phase.RETURNING)
                 .isPresent();
     }

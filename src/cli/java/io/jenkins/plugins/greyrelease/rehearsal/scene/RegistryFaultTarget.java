@@ -9,15 +9,15 @@ import java.util.List;
 
 /** Injects faults into the registries of a rehearsal. */
 public final class RegistryFaultTarget implements FaultTarget {
-    private static final int LAYER = 1500;
+    private static final int LAYER_BYTES = 1500;
 
     private final SimulatedRegistries registries;
-    private final List<ExpectedRelease> demands;
+    private final List<ExpectedRelease> releases;
 
-    /** @param demands the releases whose images the faults apply to */
-    public RegistryFaultTarget(SimulatedRegistries registries, List<ExpectedRelease> demands) {
+    /** @param releases the releases whose images the faults apply to */
+    public RegistryFaultTarget(SimulatedRegistries registries, List<ExpectedRelease> releases) {
         this.registries = registries;
-        this.demands = demands;
+        this.releases = releases;
     }
 
     /** Empty, because registries do not belong to a cluster. */
@@ -27,15 +27,15 @@ public final class RegistryFaultTarget implements FaultTarget {
     }
 
     @Override
-    public boolean takes(FaultSpec fault) {
+    public boolean accepts(FaultSpec fault) {
         return fault instanceof FaultSpec.Registry;
     }
 
     @Override
     public Runnable begin(FaultSpec fault) {
-        FaultSpec.Registry at = (FaultSpec.Registry) fault;
-        StandInRegistry registry = registries.named(at.registry());
-        return switch (at.trouble()) {
+        FaultSpec.Registry registryFault = (FaultSpec.Registry) fault;
+        StandInRegistry registry = registries.named(registryFault.registry());
+        return switch (registryFault.trouble()) {
             case DOWN -> {
                 registry.faults().down(true);
                 yield () -> registry.faults().down(false);
@@ -49,15 +49,15 @@ public final class RegistryFaultTarget implements FaultTarget {
                 images().stream()
                         .filter(image -> image.digest().isEmpty())
                         .forEach(image -> registry.put(
-                                image.repository(), image.reference(), SampleImage.of("moved: " + image, LAYER)));
+                                image.repository(), image.reference(), SampleImage.of("moved: " + image, LAYER_BYTES)));
                 yield () -> {};
             }
         };
     }
 
     private List<ImageRef> images() {
-        return demands.stream()
-                .flatMap(demand -> demand.newImages().stream())
+        return releases.stream()
+                .flatMap(release -> release.newImages().stream())
                 .flatMap(image -> registries.configured(image).stream())
                 .distinct()
                 .toList();

@@ -14,18 +14,18 @@ final class SheetNumber {
 
     private static final Pattern GROUPED = Pattern.compile("\\d{1,3}((,\\d{3})+\\.\\d+|(\\.\\d{3})+,\\d+)");
     private static final Pattern MANY_GROUPS = Pattern.compile("\\d{1,3}((,\\d{3}){2,}|(\\.\\d{3}){2,})");
-    private static final Pattern TWO_MEANINGS = Pattern.compile("[1-9]\\d{0,2}[.,]\\d{3}");
+    private static final Pattern AMBIGUOUS = Pattern.compile("[1-9]\\d{0,2}[.,]\\d{3}");
 
     private SheetNumber() {}
 
     /**
      * Parses a non-negative number.
      *
-     * @param point whether a dot is always a decimal point, as in comma-separated files
+     * @param dotIsDecimal whether a dot is always a decimal point, as in comma-separated files
      * @throws IllegalArgumentException if the text is invalid or ambiguous; the message suggests a correction
      */
-    static double parse(String text, boolean point) {
-        if (TWO_MEANINGS.matcher(text).matches() && !(point && text.contains("."))) {
+    static double parse(String text, boolean dotIsDecimal) {
+        if (AMBIGUOUS.matcher(text).matches() && !(dotIsDecimal && text.contains("."))) {
             String whole = text.replaceAll("[.,]", "");
             throw new IllegalArgumentException("'" + text + "' may be " + whole + " or " + text.replace(',', '.')
                     + "; write " + whole + ", or " + text.replace(',', '.') + "0");

@@ -17,7 +17,7 @@ import java.util.function.Function;
  * The same request gives the same image.
  */
 public final class SimulatedBuilder {
-    private static final Duration TAKES = Duration.ofSeconds(90);
+    private static final Duration BUILD_DURATION = Duration.ofSeconds(90);
     private static final String LABEL = "--opt=label:";
     private static final int[] LAYERS = {3000, 500};
 
@@ -44,14 +44,14 @@ public final class SimulatedBuilder {
         Optional<StandInRegistry> registry = registries.apply(target.registry());
         if (registry.isEmpty()) {
             return ContainerWork.fails(
-                    TAKES,
+                    BUILD_DURATION,
                     1,
                     List.of("#1 load build definition", "error: failed to push " + target + ": no such host"));
         }
         SampleImage image = SampleImage.labelled(arguments.toString(), labels(arguments), LAYERS);
         registry.get().put(target.repository(), image);
         return ContainerWork.succeeds(
-                TAKES,
+                BUILD_DURATION,
                 image.digest(),
                 List.of(
                         "#1 load build definition",

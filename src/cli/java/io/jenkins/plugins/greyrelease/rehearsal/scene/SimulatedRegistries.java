@@ -46,10 +46,10 @@ public final class SimulatedRegistries {
     private Registries.Member member(RegistrySpec spec) {
         String url = spec.url().replaceFirst("/$", "");
         net.add(spec.name(), url).open();
-        return new Registries.Member(spec, way(spec.name(), url), client, ServiceLogin.Anonymous::new);
+        return new Registries.Member(spec, registryClient(spec.name(), url), client, ServiceLogin.Anonymous::new);
     }
 
-    private Registry way(String name, String url) {
+    private Registry registryClient(String name, String url) {
         return new DistributionRegistry(name, URI.create(url), ServiceLogin.Anonymous::new, client);
     }
 
@@ -58,18 +58,20 @@ public final class SimulatedRegistries {
      *
      * @param madeUp whether no fake registry had the image, so that a placeholder was added
      */
-    public record Base(ImageLocation place, boolean madeUp) {}
+    public record Base(ImageLocation place, boolean generated) {}
 
     /** Locates a base image. If the fleet does not have its host, the registry is generated too. */
     public Base base(ImageRef image) {
         String host = image.registry();
         Optional<Registries.Member> configured = registries.byHost(host);
         String name = configured.map(Registries.Member::name).orElse(host);
-        StandInRegistry standIn =
+        StandInRegistry fake =
                 net.named(name).orElseGet(() -> net.add(name, "https://" + host).open());
-        Registry registry = configured.map(Registries.Member::registry).orElseGet(() -> way(name, standIn.url()));
-        boolean there = standIn.digest(image.repository(), image.reference()).isPresent();
-        return new Base(new ImageLocation(registry, there ? image : AssumedImages.standsFor(image, standIn)), !there);
+        Registry registry =
+                configured.map(Registries.Member::registry).orElseGet(() -> registryClient(name, fake.url()));
+        boolean exists = fake.digest(image.repository(), image.reference()).isPresent();
+        return new Base(
+                new ImageLocation(registry, exists ? image : AssumedImages.putPlaceholder(image, fake)), !exists);
     }
 
     /**
@@ -90,10 +92,10 @@ public final class SimulatedRegistries {
                     .flatMap(each -> each.getSpec().getTemplate().getSpec().getContainers().stream())
                     .forEach(container -> put(container.getImage(), true));
         }
-        found.demands().stream()
-                .flatMap(demand -> demand.newImages().stream())
-                .forEach(image -> put(image, found.brought().isEmpty()));
-        found.brought().forEach(image -> put(image, false));
+        found.releases().stream()
+                .flatMap(release -> release.newImages().stream())
+                .forEach(image -> put(image, found.copiedImages().isEmpty()));
+        found.copiedImages().forEach(image -> put(image, false));
     }
 
     private void put(String image, boolean everywhere) {

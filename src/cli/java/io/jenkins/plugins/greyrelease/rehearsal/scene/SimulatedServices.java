@@ -67,7 +67,7 @@ public final class SimulatedServices implements FaultTarget {
     private final StandInMetrics metrics;
     private final ExternalServices services;
     private final StandInReceiver receiver;
-    private final RunNotifier news;
+    private final RunNotifier notifier;
 
     /**
      * @param pods the pods of all clusters
@@ -83,9 +83,9 @@ public final class SimulatedServices implements FaultTarget {
             Optional<FleetSpec> fleet,
             Consumer<String> note) {
         metrics = new StandInMetrics(time, pods, newImages);
-        sonar = new StandInSonar(time).obliging();
-        jira = new StandInJira(false, time).obliging();
-        gitlab = new StandInGitLab().obliging();
+        sonar = new StandInSonar(time).createOnDemand();
+        jira = new StandInJira(false, time).createOnDemand();
+        gitlab = new StandInGitLab().createOnDemand();
         receiver = new StandInReceiver(SECRET, time, note);
         FakeNetwork network = new FakeNetwork(time)
                 .with(SONARQUBE, sonar::handle)
@@ -107,7 +107,7 @@ public final class SimulatedServices implements FaultTarget {
                 .flatMap(spec -> spec.notifications().stream())
                 .map(spec -> destination(spec, client))
                 .toList();
-        news = new RunNotifier(
+        notifier = new RunNotifier(
                 new NotificationSender(() -> all, time, note),
                 new Tickets(services::jira, time, LinkStore.none(), (run, line) -> note.accept(line), run -> false),
                 new Commits(services::gitlab, time, LinkStore.none(), (run, line) -> note.accept(line), run -> false));
@@ -147,12 +147,13 @@ public final class SimulatedServices implements FaultTarget {
     }
 
     /** Describes the state of the tickets and commits, and the updates that they received. */
-    public List<String> told() {
-        return Stream.concat(jira.words().stream(), gitlab.words().stream()).toList();
+    public List<String> describeUpdates() {
+        return Stream.concat(jira.describe().stream(), gitlab.describe().stream())
+                .toList();
     }
 
-    public RunNotifier news() {
-        return news;
+    public RunNotifier notifier() {
+        return notifier;
     }
 
     public ExternalServices services() {
@@ -170,7 +171,7 @@ public final class SimulatedServices implements FaultTarget {
     }
 
     @Override
-    public boolean takes(FaultSpec fault) {
+    public boolean accepts(FaultSpec fault) {
         return fault instanceof FaultSpec.Elsewhere;
     }
 
@@ -181,8 +182,8 @@ public final class SimulatedServices implements FaultTarget {
             case SONAR_NONE -> gates(Status.NONE);
             case SONAR_PENDING -> switchOn(sonar.faults()::stuck);
             case JIRA_CLOSED -> {
-                jira.all(Optional.of("Done"));
-                yield () -> jira.all(Optional.empty());
+                jira.overrideStatus(Optional.of("Done"));
+                yield () -> jira.overrideStatus(Optional.empty());
             }
             case JIRA_DOWN -> switchOn(jira::down);
             case GITLAB_DOWN -> switchOn(gitlab::down);

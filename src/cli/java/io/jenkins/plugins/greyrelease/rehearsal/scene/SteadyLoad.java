@@ -24,18 +24,18 @@ final class SteadyLoad {
 
     /** Applies to existing and future autoscalers. An app that already has a load keeps it. */
     static void on(SimulatedCluster cluster) {
-        cluster.server().list(Kind.HPA, null, null).forEach(hpa -> under(hpa, cluster));
+        cluster.server().list(Kind.HPA, null, null).forEach(hpa -> setLoad(hpa, cluster));
         cluster.server().observe(change -> {
             if (change.after() instanceof HorizontalPodAutoscaler hpa) {
-                under(hpa, cluster);
+                setLoad(hpa, cluster);
             }
         });
     }
 
-    private static void under(HorizontalPodAutoscaler hpa, SimulatedCluster cluster) {
+    private static void setLoad(HorizontalPodAutoscaler hpa, SimulatedCluster cluster) {
         String namespace = hpa.getMetadata().getNamespace();
         String name = hpa.getSpec().getScaleTargetRef().getName();
-        if (cluster.controllers().load().knows(namespace, name)) {
+        if (cluster.controllers().load().hasLoad(namespace, name)) {
             return;
         }
         cluster.server()
@@ -58,11 +58,11 @@ final class SteadyLoad {
                 .filter(metric -> "Resource".equals(metric.getType())
                         && "cpu".equals(metric.getResource().getName()))
                 .findFirst()
-                .map(metric -> pods * each(metric.getResource().getTarget(), deployment))
+                .map(metric -> pods * millicoresPerPod(metric.getResource().getTarget(), deployment))
                 .filter(load -> load > 0);
     }
 
-    private static double each(MetricTarget target, Deployment deployment) {
+    private static double millicoresPerPod(MetricTarget target, Deployment deployment) {
         if (target.getAverageUtilization() != null) {
             return request(deployment) * target.getAverageUtilization() / 100.0;
         }

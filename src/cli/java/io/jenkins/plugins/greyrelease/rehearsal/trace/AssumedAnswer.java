@@ -22,11 +22,11 @@ import java.util.stream.Stream;
 public record AssumedAnswer(
         Duration at, String position, String step, String text, String answer, String source, boolean decisive) {
 
-    private static final String NOBODY = "assumed";
-    private static final int LONGEST = 60;
+    private static final String DEFAULT_SOURCE = "assumed";
+    private static final int MAX_COMMAND_LENGTH = 60;
 
     /** Assumptions about the environment of a pipeline, as opposed to work that it does. */
-    private static final Set<String> SURROUNDINGS = Set.of(
+    private static final Set<String> ENVIRONMENT_KINDS = Set.of(
             "variable", "library", "description", "agent container", "podTemplate", "manifests", HiddenCalls.CONDITION);
 
     /** Steps of other plugins that change clusters directly. */
@@ -44,13 +44,13 @@ public record AssumedAnswer(
     }
 
     /** Returns a copy that is marked as having affected control flow. */
-    AssumedAnswer decides() {
+    AssumedAnswer asDecisive() {
         return new AssumedAnswer(at, position, step, text, answer, source, true);
     }
 
     /** Whether this is a default assumption that replaces a step's work. */
     boolean assumedWork() {
-        return source.equals(NOBODY) && !SURROUNDINGS.contains(step) && !isWrittenFile();
+        return source.equals(DEFAULT_SOURCE) && !ENVIRONMENT_KINDS.contains(step) && !isWrittenFile();
     }
 
     /** Whether a step read a file that a command would have written. */
@@ -81,7 +81,7 @@ public record AssumedAnswer(
      */
     String call() {
         String line = deployingLine().or(() -> commands().findFirst()).orElse("");
-        String shown = line.length() > LONGEST ? line.substring(0, LONGEST) + "…" : line;
+        String shown = line.length() > MAX_COMMAND_LENGTH ? line.substring(0, MAX_COMMAND_LENGTH) + "…" : line;
         return step + " '" + shown + "'" + (position.isEmpty() ? "" : " (" + position + ")");
     }
 }

@@ -16,7 +16,7 @@ final class BudgetFindings {
     /** A drain retries every few seconds, so a shorter block hardly delays it. */
     private static final Duration SHORT = Duration.ofMinutes(1);
     /** The retry interval of {@code kubectl drain}. A shorter block does not delay it. */
-    private static final Duration AGAIN = Duration.ofSeconds(5);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(5);
 
     private final Trace trace;
     private final Map<String, List<BudgetSpan>> always = new LinkedHashMap<>();
@@ -25,8 +25,8 @@ final class BudgetFindings {
     private BudgetFindings(Trace trace) {
         this.trace = trace;
         for (BudgetSpan budget : trace.budgets()) {
-            if (budget.blocks().stream().anyMatch(block -> block.lasted().compareTo(AGAIN) >= 0)) {
-                Map<String, List<BudgetSpan>> where = atRest(budget) ? always : sometimes;
+            if (budget.blocks().stream().anyMatch(block -> block.lasted().compareTo(RETRY_INTERVAL) >= 0)) {
+                Map<String, List<BudgetSpan>> where = blocksInSteadyState(budget) ? always : sometimes;
                 where.computeIfAbsent(
                                 budget.app() + " " + budget.name() + " " + budget.terms(), key -> new ArrayList<>())
                         .add(budget);
@@ -54,13 +54,13 @@ final class BudgetFindings {
      * Whether the budget blocks even when exactly the desired pods exist and serve. If so, the release is not the
      * cause.
      */
-    private boolean atRest(BudgetSpan budget) {
+    private boolean blocksInSteadyState(BudgetSpan budget) {
         List<PodSample> samples = trace.samplesOf(budget.cluster(), budget.app());
         for (int i = 0; i < samples.size(); i++) {
             PodSample sample = samples.get(i);
             Duration until = i + 1 < samples.size() ? samples.get(i + 1).at() : trace.length();
-            boolean rests = sample.pods() == sample.desired() && sample.ready() == sample.desired();
-            if (rests && budget.blocks().stream().anyMatch(block -> overlap(block, sample.at(), until))) {
+            boolean isSteady = sample.pods() == sample.desired() && sample.ready() == sample.desired();
+            if (isSteady && budget.blocks().stream().anyMatch(block -> overlap(block, sample.at(), until))) {
                 return true;
             }
         }
@@ -68,9 +68,9 @@ final class BudgetFindings {
     }
 
     private static boolean overlap(BudgetSpan.Block block, Duration from, Duration until) {
-        Duration begins = block.from().compareTo(from) > 0 ? block.from() : from;
-        Duration ends = block.until().compareTo(until) < 0 ? block.until() : until;
-        return ends.minus(begins).compareTo(AGAIN) > 0;
+        Duration start = block.from().compareTo(from) > 0 ? block.from() : from;
+        Duration end = block.until().compareTo(until) < 0 ? block.until() : until;
+        return end.minus(start).compareTo(RETRY_INTERVAL) > 0;
     }
 
     private static Finding always(List<BudgetSpan> budgets) {
@@ -78,7 +78,7 @@ final class BudgetFindings {
                 Weight.WARNING,
                 named(budgets.get(0)) + " lets no pod of " + budgets.get(0).app()
                         + " go even when all of them serve, in "
-                        + Enumerations.words(
+                        + Enumerations.describe(
                                 budgets.stream().map(BudgetSpan::cluster).toList())
                         + ": it would have blocked every node drain until somebody changes the budget.");
     }
@@ -86,8 +86,8 @@ final class BudgetFindings {
     private static Finding sometimes(List<BudgetSpan> budgets) {
         boolean isShort =
                 budgets.stream().allMatch(budget -> budget.longest().lasted().compareTo(SHORT) < 0);
-        String where = Enumerations.words(budgets.stream()
-                .map(budget -> budget.cluster() + " for " + Durations.words(budget.blocked()) + longest(budget))
+        String where = Enumerations.describe(budgets.stream()
+                .map(budget -> budget.cluster() + " for " + Durations.describe(budget.blocked()) + longest(budget))
                 .toList());
         return new Finding(
                 isShort ? Weight.INFO : Weight.WARNING,
@@ -100,7 +100,7 @@ final class BudgetFindings {
         BudgetSpan.Block longest = budget.longest();
         return budget.blocks().size() == 1
                 ? " from " + Durations.clock(longest.from())
-                : " in all (the longest " + Durations.words(longest.lasted()) + ", from "
+                : " in all (the longest " + Durations.describe(longest.lasted()) + ", from "
                         + Durations.clock(longest.from()) + ")";
     }
 
@@ -121,7 +121,7 @@ final class BudgetFindings {
         }
         without.forEach((app, clusters) -> all.add(new Finding(
                 Weight.INFO,
-                "No disruption budget covers " + app + " in " + Enumerations.words(List.copyOf(clusters))
+                "No disruption budget covers " + app + " in " + Enumerations.describe(List.copyOf(clusters))
                         + ": a node drain may take many of its pods at once.")));
     }
 }

@@ -15,7 +15,7 @@ import java.util.Map;
  */
 final class CapacityFindings {
     /** A pod that takes longer than this to serve is not merely starting. */
-    private static final Duration START = Duration.ofMinutes(1);
+    private static final Duration NORMAL_STARTUP = Duration.ofMinutes(1);
 
     private CapacityFindings() {}
 
@@ -32,7 +32,7 @@ final class CapacityFindings {
                 List<PodSample> samples = fromFull(trace.samplesOf(cluster, app));
                 any |= !samples.isEmpty();
                 keep(dips, app, cluster, deepest(samples, trace.length()));
-                keep(waits, app, cluster, longestWay(samples, trace.length()));
+                keep(waits, app, cluster, scaleUpWait(samples, trace.length()));
             }
         }
         List<Finding> found = new ArrayList<>();
@@ -44,12 +44,12 @@ final class CapacityFindings {
                             : "In no cluster were fewer pods seen serving than were wanted."));
         }
         dips.forEach((app, of) -> found.add(
-                new Finding(Weight.WARNING, words(app + " fell below the number of pods wanted", "to ", of))));
+                new Finding(Weight.WARNING, describe(app + " fell below the number of pods wanted", "to ", of))));
         waits.forEach((app, of) -> found.add(new Finding(
-                of.values().stream().allMatch(wait -> wait.longest.compareTo(START) <= 0)
+                of.values().stream().allMatch(wait -> wait.longest.compareTo(NORMAL_STARTUP) <= 0)
                         ? Weight.INFO
                         : Weight.WARNING,
-                words(app + " was asked for more pods and had to start them", "with ", of))));
+                describe(app + " was asked for more pods and had to start them", "with ", of))));
         return found;
     }
 
@@ -59,11 +59,12 @@ final class CapacityFindings {
         }
     }
 
-    private static String words(String what, String word, Map<String, Dip> dips) {
+    private static String describe(String prefix, String preposition, Map<String, Dip> dips) {
         List<String> each = dips.entrySet().stream()
-                .map(dip -> "in " + dip.getKey() + " " + word + dip.getValue().words())
+                .map(dip -> "in " + dip.getKey() + " " + preposition
+                        + dip.getValue().words())
                 .toList();
-        return what + ": " + Enumerations.words(each) + ".";
+        return prefix + ": " + Enumerations.describe(each) + ".";
     }
 
     /**
@@ -96,15 +97,15 @@ final class CapacityFindings {
     }
 
     /** Returns the highest number of pods that were starting at once, and the total time in which any were starting. */
-    static Dip longestWay(List<PodSample> samples, Duration end) {
-        Dip way = new Dip();
+    static Dip scaleUpWait(List<PodSample> samples, Duration end) {
+        Dip wait = new Dip();
         int reached = 0;
         for (int i = 0; i < samples.size(); i++) {
             PodSample sample = samples.get(i);
             reached = Math.min(sample.desired(), Math.max(reached, sample.ready()));
-            way.add(sample.desired() - reached, sample, until(samples, i, end));
+            wait.add(sample.desired() - reached, sample, until(samples, i, end));
         }
-        return way;
+        return wait;
     }
 
     private static Duration until(List<PodSample> samples, int i, Duration end) {
@@ -118,13 +119,13 @@ final class CapacityFindings {
         private Duration longest = Duration.ZERO;
         private PodSample at;
 
-        private void add(int fewer, PodSample sample, Duration until) {
+        private void add(int shortfall, PodSample sample, Duration until) {
             Duration lasts = until.minus(sample.at());
-            stretch = fewer > 0 ? stretch.plus(lasts) : Duration.ZERO;
+            stretch = shortfall > 0 ? stretch.plus(lasts) : Duration.ZERO;
             longest = longest.compareTo(stretch) > 0 ? longest : stretch;
-            below = fewer > 0 ? below.plus(lasts) : below;
-            if (fewer > missing) {
-                missing = fewer;
+            below = shortfall > 0 ? below.plus(lasts) : below;
+            if (shortfall > missing) {
+                missing = shortfall;
                 at = sample;
             }
         }
@@ -135,7 +136,7 @@ final class CapacityFindings {
 
         private String words() {
             return at.ready() + " of " + at.desired() + " at " + Durations.clock(at.at()) + " (for "
-                    + Durations.words(below) + " in all)";
+                    + Durations.describe(below) + " in all)";
         }
     }
 }

@@ -11,8 +11,8 @@ import java.util.TreeMap;
 /** Records when a release started, rolled back and ended in each of its clusters. Not thread-safe. */
 public final class ClusterTimes {
     private final List<String> clusters;
-    private final Map<String, Duration> began = new TreeMap<>();
-    private final Map<String, Duration> back = new TreeMap<>();
+    private final Map<String, Duration> started = new TreeMap<>();
+    private final Map<String, Duration> rollbackStarted = new TreeMap<>();
     private final Map<String, Duration> ended = new TreeMap<>();
 
     /** @param clusters the clusters of the release */
@@ -24,8 +24,8 @@ public final class ClusterTimes {
     public void event(ReleaseEvent event, Duration at) {
         List<String> names = names(event);
         switch (event.kind()) {
-            case CLUSTER_STARTED, BATCH_STARTED -> names.forEach(name -> began.putIfAbsent(name, at));
-            case ROLLING_BACK -> names.forEach(name -> back.putIfAbsent(name, at));
+            case CLUSTER_STARTED, BATCH_STARTED -> names.forEach(name -> started.putIfAbsent(name, at));
+            case ROLLING_BACK -> names.forEach(name -> rollbackStarted.putIfAbsent(name, at));
             case ROLLED_BACK, CLUSTER_DONE -> names.forEach(name -> ended.put(name, at));
             default -> {
                 // Other events do not change the state of a cluster.
@@ -50,15 +50,15 @@ public final class ClusterTimes {
             ReleaseResult.ClusterResult result, String app, String from, String to, Duration now) {
         String name = result.cluster();
         Duration end = ended.getOrDefault(name, now);
-        boolean wentBack = result.ended() == ReleaseResult.Ended.OLD && back.containsKey(name);
+        boolean rolledBack = result.ended() == ReleaseResult.Ended.OLD && rollbackStarted.containsKey(name);
         return new ClusterOutcome(
                 name,
                 app,
                 result(result.ended()),
                 from,
                 to,
-                began.containsKey(name) ? end.minus(began.get(name)) : Duration.ZERO,
-                wentBack ? end.minus(back.get(name)) : null,
+                started.containsKey(name) ? end.minus(started.get(name)) : Duration.ZERO,
+                rolledBack ? end.minus(rollbackStarted.get(name)) : null,
                 result.reason());
     }
 

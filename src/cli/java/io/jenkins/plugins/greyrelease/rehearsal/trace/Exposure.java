@@ -42,7 +42,7 @@ record Exposure(String batch, String cluster, int newReady, int ready, double sh
         if (batch.isEmpty()) {
             return Optional.empty();
         }
-        List<PodSample> before = since(begin(trace, alarm), trace, alarm.at());
+        List<PodSample> before = since(releaseStart(trace, alarm), trace, alarm.at());
         PodSample worst = before.stream()
                 .max(Comparator.comparingDouble(PodSample::newShare))
                 .orElse(null);
@@ -57,7 +57,7 @@ record Exposure(String batch, String cluster, int newReady, int ready, double sh
                 worst.ready(),
                 worst.newShare(),
                 fleetShare(before, worst.app()),
-                requests(begin(trace, alarm), trace)));
+                requests(releaseStart(trace, alarm), trace)));
     }
 
     /** The requests that the new version received in all clusters since the given time. */
@@ -76,7 +76,7 @@ record Exposure(String batch, String cluster, int newReady, int ready, double sh
     }
 
     /** The start of the release that the alarm stopped. Shares of earlier releases must not count. */
-    private static Duration begin(Trace trace, Mark alarm) {
+    private static Duration releaseStart(Trace trace, Mark alarm) {
         return trace.marks().stream()
                 .filter(mark -> mark.kind() == Mark.Kind.RELEASE && mark.at().compareTo(alarm.at()) <= 0)
                 .map(Mark::at)
@@ -108,10 +108,10 @@ record Exposure(String batch, String cluster, int newReady, int ready, double sh
             }
             now.put(sample.cluster(), sample);
             int ready = now.values().stream().mapToInt(PodSample::ready).sum();
-            double fresh = now.values().stream()
+            double newWeight = now.values().stream()
                     .mapToDouble(each -> each.newShare() * each.ready())
                     .sum();
-            largest = Math.max(largest, ready == 0 ? 0 : fresh / ready);
+            largest = Math.max(largest, ready == 0 ? 0 : newWeight / ready);
         }
         return largest;
     }

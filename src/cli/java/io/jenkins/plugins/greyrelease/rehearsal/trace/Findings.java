@@ -73,29 +73,30 @@ public final class Findings {
                 .or(() -> trace.marks().stream()
                         .filter(mark -> mark.kind() == Mark.Kind.ROLLBACK)
                         .findFirst());
-        alarm.flatMap(mark -> Exposure.until(trace, mark)).ifPresent(seen -> {
-            String text = seen.share() == 0
+        alarm.flatMap(mark -> Exposure.until(trace, mark)).ifPresent(exposure -> {
+            String text = exposure.share() == 0
                     ? "No request reached it: no pod of it was ever ready."
-                    : "By then it had served " + atMost(seen.share()) + " of the requests in "
-                            + seen.cluster() + " (" + seen.newReady() + " of " + seen.ready() + " serving pods), "
-                            + percent(seen.fleetShare()) + " over all clusters."
+                    : "By then it had served " + atMost(exposure.share()) + " of the requests in "
+                            + exposure.cluster() + " (" + exposure.newReady() + " of " + exposure.ready()
+                            + " serving pods), "
+                            + percent(exposure.fleetShare()) + " over all clusters."
                             + (trace.rehearsed()
-                                    ? " Until it was gone it got " + seen.requests() + " requests, at " + Exposure.RATE
-                                            + " a second for each serving pod."
+                                    ? " Until it was gone it got " + exposure.requests() + " requests, at "
+                                            + Exposure.RATE + " a second for each serving pod."
                                     : "");
-            all.add(new Finding(Weight.WARNING, seen.batch() + " stopped the new version. " + text));
+            all.add(new Finding(Weight.WARNING, exposure.batch() + " stopped the new version. " + text));
         });
     }
 
     private static void rollbacks(Trace trace, List<Finding> all) {
-        List<ClusterOutcome> back = trace.outcomes().stream()
+        List<ClusterOutcome> rolledBack = trace.outcomes().stream()
                 .filter(outcome -> outcome.rolledBackIn() != null)
                 .toList();
-        if (back.isEmpty()) {
+        if (rolledBack.isEmpty()) {
             return;
         }
-        String each = back.stream()
-                .map(outcome -> Durations.words(outcome.rolledBackIn()) + " in " + outcome.cluster())
+        String each = rolledBack.stream()
+                .map(outcome -> Durations.describe(outcome.rolledBackIn()) + " in " + outcome.cluster())
                 .collect(Collectors.joining(", "));
         all.add(new Finding(
                 Weight.INFO, "The rollback to the old version took " + each + ", from its start to the end."));
@@ -130,7 +131,7 @@ public final class Findings {
         if (!calls.isEmpty()) {
             all.add(new Finding(
                     Weight.WARNING,
-                    "Where the pipeline went was decided by what the rehearsal assumed: " + Enumerations.words(calls)
+                    "Where the pipeline went was decided by what the rehearsal assumed: " + Enumerations.describe(calls)
                             + ". Give the right answers in rehearsal.yaml."));
         }
     }
@@ -158,7 +159,7 @@ public final class Findings {
             if (!total.isZero()) {
                 all.add(new Finding(
                         Weight.INFO,
-                        "The autoscaler in " + cluster + " was frozen for " + Durations.words(total)
+                        "The autoscaler in " + cluster + " was frozen for " + Durations.describe(total)
                                 + "; load was not followed meanwhile."));
             }
         }
@@ -172,7 +173,7 @@ public final class Findings {
                 .max(Comparator.comparing(StepSpan::took))
                 .ifPresent(step -> all.add(new Finding(
                         Weight.INFO,
-                        "The longest wait was " + Durations.words(step.took()) + " in " + step.name()
+                        "The longest wait was " + Durations.describe(step.took()) + " in " + step.name()
                                 + (step.label().isEmpty() ? "" : " (" + step.label() + ")") + ", from "
                                 + Durations.clock(step.start()) + ".")));
     }

@@ -29,7 +29,7 @@ public final class SimulationRecorder extends TraceRecorder {
     public void decided(AssumedAnswer assumption) {
         int at = assumptions.lastIndexOf(assumption);
         if (at >= 0) {
-            assumptions.set(at, assumption.decides());
+            assumptions.set(at, assumption.asDecisive());
         }
     }
 

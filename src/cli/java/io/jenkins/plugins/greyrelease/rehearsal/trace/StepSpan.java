@@ -46,7 +46,7 @@ public record StepSpan(
     }
 
     /** Creates the span of a step that the pipeline has reported as started. */
-    public static StepSpan begun(
+    public static StepSpan started(
             String id, String parentId, String name, String label, Duration start, Position position) {
         return new StepSpan(
                 id,

@@ -106,8 +106,8 @@ public class TraceRecorder {
      *
      * @param wasRefused whether a step rejected its input before any cluster was changed
      */
-    public final void failed(String why, boolean wasRefused) {
-        failure = why;
+    public final void failed(String reason, boolean wasRefused) {
+        failure = reason;
         refused = wasRefused;
     }
 

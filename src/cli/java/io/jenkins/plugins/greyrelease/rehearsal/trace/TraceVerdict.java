@@ -93,7 +93,7 @@ public enum TraceVerdict {
 
     String sentence(Trace trace) {
         boolean decided = trace.assumptions().stream().anyMatch(AssumedAnswer::decisive);
-        return said(trace) + (decided ? " An assumed answer decided where the pipeline went." : "");
+        return summary(trace) + (decided ? " An assumed answer decided where the pipeline went." : "");
     }
 
     private static String flowOnly(Trace trace) {
@@ -126,10 +126,10 @@ public enum TraceVerdict {
                 ? "The pipeline went through; it released nothing, and "
                         + (assumed == 1 ? "one of its steps was" : assumed + " of its steps were") + " only assumed."
                 : "The pipeline went through, but what changes clusters was only assumed: "
-                        + Enumerations.words(deployments) + ".";
+                        + Enumerations.describe(deployments) + ".";
     }
 
-    private String said(Trace trace) {
+    private String summary(Trace trace) {
         return switch (this) {
             case REHEARSED, DONE ->
                 trace.outcomes().isEmpty()
@@ -166,7 +166,7 @@ public enum TraceVerdict {
                 .filter(outcome -> outcome.result().open())
                 .map(outcome -> outcome.cluster() + " is " + outcome.result().state())
                 .distinct()
-                .collect(Collectors.collectingAndThen(Collectors.toList(), Enumerations::words));
+                .collect(Collectors.collectingAndThen(Collectors.toList(), Enumerations::describe));
     }
 
     /** For each app and cluster, the result of the last release that changed it. */
@@ -183,13 +183,13 @@ public enum TraceVerdict {
     /** Describes the state of the clusters after a run that did not succeed. */
     private static String ended(Trace trace) {
         List<Result> results = last(trace);
-        boolean some = results.contains(Result.RELEASED);
+        boolean anyReleased = results.contains(Result.RELEASED);
         if (results.isEmpty()) {
             return trace.result().equals("UNSTABLE")
                     ? "The pipeline ran to its end and is unstable; its log says why. Nothing was released."
                     : "Nothing was released.";
         }
-        if (!some) {
+        if (!anyReleased) {
             return results.contains(Result.ROLLED_BACK)
                     ? "The release was rolled back: every cluster is on the version it had."
                     : "No cluster was changed.";

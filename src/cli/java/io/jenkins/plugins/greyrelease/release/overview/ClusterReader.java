@@ -49,9 +49,9 @@ final class ClusterReader {
             .endMatchExpression()
             .build();
     /** More failing pods would add no information. */
-    private static final int MOST_PODS = 5;
+    private static final int MAX_FAILING_PODS = 5;
     /** A longer gap between reads means that the cluster was unreachable, so no process could renew a Lease in it. */
-    private static final Duration GAP = Duration.ofSeconds(5);
+    private static final Duration MAX_READ_GAP = Duration.ofSeconds(5);
 
     private final FleetMember member;
     private final Cluster cluster;
@@ -88,7 +88,7 @@ final class ClusterReader {
     }
 
     /** Reads all apps that a release has locked, in the cluster's configured namespaces or else in all namespaces. */
-    CompletableFuture<List<AppReading>> underWay() {
+    CompletableFuture<List<AppReading>> inProgress() {
         return Asked.list(member, KIND, RELEASED)
                 .thenCompose(all -> Futures.all(all.stream()
                         .filter(each -> !Workloads.isCanary(each))
@@ -127,7 +127,7 @@ final class ClusterReader {
         AppKey key = AppKey.of(stable);
         CompletableFuture<AppRecord> record = record(key);
         CompletableFuture<List<FailingPod>> failing = failing(stable, canary);
-        return find(Kind.LEASE, key.namespace(), ReleaseLabels.own(key.app()))
+        return find(Kind.LEASE, key.namespace(), ReleaseLabels.objectName(key.app()))
                 .thenApply(lease -> lease.map(each -> driver(key, each)).orElse(Driver.NONE))
                 .thenCombine(record, (driver, lines) -> new AppReading(stable, canary, driver, lines, List.of()))
                 .thenCombine(
@@ -150,7 +150,8 @@ final class ClusterReader {
                 return new Seen(version, now, now);
             }
             Duration gap = Duration.between(before.read(), now);
-            return new Seen(version, gap.compareTo(GAP) > 0 ? before.at().plus(gap) : before.at(), now);
+            return new Seen(
+                    version, gap.compareTo(MAX_READ_GAP) > 0 ? before.at().plus(gap) : before.at(), now);
         });
         return new Driver(
                 Objects.toString(lease.getSpec().getHolderIdentity(), ""),
@@ -162,7 +163,7 @@ final class ClusterReader {
     /** No decision depends on the record, so a user without permission to read it still sees everything else. */
     private CompletableFuture<AppRecord> record(AppKey key) {
         return orIfForbidden(
-                KubeCalls.find(cluster, Kind.CONFIG_MAP, key.namespace(), ReleaseLabels.own(key.app()))
+                KubeCalls.find(cluster, Kind.CONFIG_MAP, key.namespace(), ReleaseLabels.objectName(key.app()))
                         .thenApply(map -> map.map(AppRecord::of).orElse(AppRecord.NONE)),
                 () -> CompletableFuture.completedFuture(AppRecord.NONE));
     }
@@ -179,10 +180,10 @@ final class ClusterReader {
                         .thenApply(pods -> pods.items().stream()
                                 .filter(pod -> PodState.active(pod) && !PodState.ready(pod))
                                 .flatMap(pod -> PodTrouble.failing(pod, scheduler.now())
-                                        .map(why ->
-                                                new FailingPod(pod.getMetadata().getName(), isOf(canary, pod), why))
+                                        .map(reason ->
+                                                new FailingPod(pod.getMetadata().getName(), isOf(canary, pod), reason))
                                         .stream())
-                                .limit(MOST_PODS)
+                                .limit(MAX_FAILING_PODS)
                                 .toList()),
                 () -> CompletableFuture.completedFuture(List.of()));
     }

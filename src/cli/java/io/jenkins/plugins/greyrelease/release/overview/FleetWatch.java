@@ -26,9 +26,9 @@ import java.util.stream.Collectors;
  * <p>Thread-safe.
  */
 public final class FleetWatch implements AutoCloseable {
-    private static final Duration EVERY = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     /** How long a response may take before the cluster is reported as unreachable. */
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(2);
 
     private final List<Loop> loops;
     private final Optional<AppKey> only;
@@ -54,7 +54,7 @@ public final class FleetWatch implements AutoCloseable {
 
     /** Polls the clusters until {@link #close}. */
     public void start() {
-        loops.forEach(Loop::round);
+        loops.forEach(Loop::poll);
     }
 
     /** Returns the latest readings. */
@@ -104,24 +104,24 @@ public final class FleetWatch implements AutoCloseable {
 
         private Map<AppKey, AppRecord> records = Map.of();
         private Optional<Silence> failure = Optional.empty();
-        private Optional<Instant> asked = Optional.empty();
+        private Optional<Instant> requestedAt = Optional.empty();
 
         Loop(ClusterReader reader) {
             this.reader = reader;
         }
 
-        void round() {
+        void poll() {
             if (!closed()) {
                 apps().thenCompose(done -> records())
-                        .whenComplete((done, mistake) -> scheduler.after(EVERY, this::round));
+                        .whenComplete((done, error) -> scheduler.after(POLL_INTERVAL, this::poll));
             }
         }
 
         CompletableFuture<Void> apps() {
             synchronized (this) {
-                asked = asked.or(() -> Optional.of(scheduler.now()));
+                requestedAt = requestedAt.or(() -> Optional.of(scheduler.now()));
             }
-            return only.map(reader::app).orElseGet(reader::underWay).handle((found, failed) -> {
+            return only.map(reader::app).orElseGet(reader::inProgress).handle((found, failed) -> {
                 settle(found, failed);
                 return null;
             });
@@ -132,11 +132,11 @@ public final class FleetWatch implements AutoCloseable {
                 apps = found;
                 found.stream().filter(app -> !app.release().isEmpty()).forEach(app -> known.remove(app.key()));
                 failure = Optional.empty();
-                asked = Optional.empty();
+                requestedAt = Optional.empty();
                 return;
             }
             KubeException cause = KubeCalls.cause(reader.name(), "read deployments", failed);
-            Instant since = failure.map(Silence::since).or(() -> asked).orElseGet(scheduler::now);
+            Instant since = failure.map(Silence::since).or(() -> requestedAt).orElseGet(scheduler::now);
             // A timed-out call is followed by the next one, so the outage keeps its original start time.
             failure = Optional.of(new Silence(since, cause.reason() == Reason.TIMEOUT ? "" : cause.words()));
         }
@@ -172,8 +172,8 @@ public final class FleetWatch implements AutoCloseable {
         }
 
         synchronized ClusterReading reading() {
-            Optional<Silence> silence = failure.or(() -> asked.filter(
-                            at -> Duration.between(at, scheduler.now()).compareTo(PATIENCE) > 0)
+            Optional<Silence> silence = failure.or(() -> requestedAt
+                    .filter(at -> Duration.between(at, scheduler.now()).compareTo(RESPONSE_TIMEOUT) > 0)
                     .map(at -> new Silence(at, "")));
             return new ClusterReading(reader.name(), apps, records, silence);
         }

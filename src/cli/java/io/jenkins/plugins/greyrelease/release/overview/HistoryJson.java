@@ -16,8 +16,8 @@ public final class HistoryJson {
         ObjectNode node = Json.createObjectNode();
         ArrayNode all = node.putArray("releases");
         history.releases().forEach(each -> release(all.addObject(), each));
-        ArrayNode deeds = node.putArray("deeds");
-        history.deeds().forEach(each -> deeds.addObject()
+        ArrayNode actions = node.putArray("deeds");
+        history.actions().forEach(each -> actions.addObject()
                 .put("at", each.deed().at().toString())
                 .put("namespace", each.key().namespace())
                 .put("app", each.key().app())
@@ -35,19 +35,19 @@ public final class HistoryJson {
         node.put("begun", release.begun().toString()).put("by", release.by());
         ArrayNode from = node.putArray("from");
         ArrayNode to = node.putArray("to");
-        release.what().ifPresent(what -> {
-            what.from().forEach(from::add);
-            what.to().forEach(to::add);
-            what.sizes().forEach(node.putArray("batches")::add);
-            node.put("plan", what.plan()).put("rollback", what.back());
-            if (!what.config().isEmpty()) {
-                node.put("config", what.config());
+        release.beginning().ifPresent(beginning -> {
+            beginning.from().forEach(from::add);
+            beginning.to().forEach(to::add);
+            beginning.sizes().forEach(node.putArray("batches")::add);
+            node.put("plan", beginning.plan()).put("rollback", beginning.back());
+            if (!beginning.config().isEmpty()) {
+                node.put("config", beginning.config());
             }
         });
         ObjectNode clusters = node.putObject("clusters");
         new TreeMap<>(release.clusters()).forEach((name, stage) -> clusters.put(name, stage.word()));
         ArrayNode people = node.putArray("people");
-        release.deeds()
+        release.actions()
                 .forEach(deed ->
                         people.addObject().put("at", deed.at().toString()).put("text", deed.text()));
         release.end()
@@ -81,8 +81,8 @@ public final class HistoryJson {
     }
 
     private static void errors(ObjectNode node, Map<String, String> errors) {
-        ArrayNode silent = node.putArray("silent");
-        errors.forEach(
-                (cluster, why) -> silent.addObject().put("cluster", cluster).put("error", why));
+        ArrayNode unreachable = node.putArray("silent");
+        errors.forEach((cluster, reason) ->
+                unreachable.addObject().put("cluster", cluster).put("error", reason));
     }
 }

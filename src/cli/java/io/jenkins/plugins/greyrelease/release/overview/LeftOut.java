@@ -17,27 +17,27 @@ public final class LeftOut {
         Map<String, String> lines = new TreeMap<>();
         for (ClusterReading reading : clusters) {
             for (AppReading app : reading.apps()) {
-                app.record().leftOut().stream()
-                        .filter(each -> isOut(each, app, clusters))
+                app.record().excluded().stream()
+                        .filter(each -> isStillExcluded(each, app, clusters))
                         .forEach(each -> lines.put(
-                                each.cluster() + " " + app.key().words(),
+                                each.cluster() + " " + app.key().describe(),
                                 each.cluster() + ": left out of a release since "
-                                        + each.at().truncatedTo(ChronoUnit.SECONDS) + ": " + each.why()
+                                        + each.at().truncatedTo(ChronoUnit.SECONDS) + ": " + each.reason()
                                         + "; the next release of "
-                                        + app.key().words() + " brings it along"));
+                                        + app.key().describe() + " brings it along"));
             }
         }
         return List.copyOf(lines.values());
     }
 
     /** Whether the cluster is unreachable or runs a different version than the others. */
-    private static boolean isOut(ExcludedCluster out, AppReading app, List<ClusterReading> clusters) {
+    private static boolean isStillExcluded(ExcludedCluster excluded, AppReading app, List<ClusterReading> clusters) {
         return clusters.stream()
-                .filter(other -> other.cluster().equals(out.cluster()))
+                .filter(other -> other.cluster().equals(excluded.cluster()))
                 .anyMatch(other -> other.silence().isPresent()
                         || other.apps().stream()
-                                .filter(there -> there.key().equals(app.key()))
-                                .anyMatch(there -> there.release().equals(out.release())
+                                .filter(otherApp -> otherApp.key().equals(app.key()))
+                                .anyMatch(there -> there.release().equals(excluded.release())
                                         || !images(there).equals(images(app))));
     }
 

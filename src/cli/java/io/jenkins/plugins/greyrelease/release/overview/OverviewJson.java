@@ -25,11 +25,12 @@ public final class OverviewJson {
         clusters.forEach(cluster -> cluster.apps().stream()
                 .filter(app -> app.release().isEmpty())
                 .forEach(app -> idle(idle.addObject().put("cluster", cluster.cluster()), app)));
-        ArrayNode silent = node.putArray("silent");
-        clusters.forEach(cluster -> cluster.silence().ifPresent(silence -> silent.addObject()
+        ArrayNode unreachable = node.putArray("silent");
+        clusters.forEach(cluster -> cluster.silence().ifPresent(silence -> unreachable
+                .addObject()
                 .put("cluster", cluster.cluster())
                 .put("since", silence.since().toString())
-                .put("error", silence.why())));
+                .put("error", silence.reason())));
         return node;
     }
 
@@ -45,7 +46,7 @@ public final class OverviewJson {
         ObjectNode driver = node.putObject("driver");
         driver.put("holder", release.driver().holder());
         driver.put("state", release.driver().state(now).name().toLowerCase(Locale.ROOT));
-        put(driver, "lastSign", release.driver().lastSign());
+        put(driver, "lastSign", release.driver().lastRenewal());
         ArrayNode clusters = node.putArray("clusters");
         release.clusters().forEach(each -> cluster(clusters.addObject(), each));
     }
@@ -57,14 +58,14 @@ public final class OverviewJson {
         if (cluster.stage() == ClusterProgress.Stage.UNDER_WAY) {
             node.put("batch", cluster.batch());
             node.put("batches", cluster.batches());
-            pods(node.putObject("new"), cluster.fresh());
-            pods(node.putObject("old"), cluster.old());
+            pods(node.putObject("new"), cluster.newPods());
+            pods(node.putObject("old"), cluster.oldPods());
             cluster.waiting().ifPresent(waits -> waiting(node.putObject("waiting"), waits));
             ArrayNode failing = node.putArray("failing");
             cluster.failing().forEach(pod -> failing.addObject()
                     .put("pod", pod.pod())
-                    .put("new", pod.fresh())
-                    .put("why", pod.why()));
+                    .put("new", pod.isNew())
+                    .put("why", pod.reason()));
         }
     }
 

@@ -20,24 +20,24 @@ import java.util.stream.Collectors;
  * @param image the image of the app's main container; empty if the clusters differ
  * @param words a human-readable list of each cluster's image
  */
-public record VersionOfOthers(Optional<String> image, String words) {
+public record VersionOfOthers(Optional<String> image, String description) {
 
     /** Reads these clusters; fails with a {@link io.jenkins.plugins.greyrelease.kube.KubeException}. */
     public static CompletableFuture<VersionOfOthers> of(
             Fleet fleet, List<String> clusters, String namespace, String app) {
-        Map<String, CompletableFuture<HasMetadata>> asked = new LinkedHashMap<>();
+        Map<String, CompletableFuture<HasMetadata>> requests = new LinkedHashMap<>();
         for (String name : clusters) {
             fleet.member(name)
                     .map(FleetMember::cluster)
-                    .ifPresent(
-                            cluster -> asked.put(name, cluster.get(WorkloadStrategies.DEFAULT.kind(), namespace, app)));
+                    .ifPresent(cluster ->
+                            requests.put(name, cluster.get(WorkloadStrategies.DEFAULT.kind(), namespace, app)));
         }
-        return CompletableFuture.allOf(asked.values().toArray(new CompletableFuture<?>[0]))
+        return CompletableFuture.allOf(requests.values().toArray(new CompletableFuture<?>[0]))
                 .thenApply(done -> {
                     Map<String, String> images = new LinkedHashMap<>();
-                    asked.forEach((name, answer) -> images.put(
+                    requests.forEach((name, answer) -> images.put(
                             name,
-                            PodImages.ownFirst(app, WorkloadFields.template(answer.join()))
+                            PodImages.mainContainerFirst(app, WorkloadFields.template(answer.join()))
                                     .get(0)
                                     .getImage()));
                     TreeSet<String> all = new TreeSet<>(images.values());

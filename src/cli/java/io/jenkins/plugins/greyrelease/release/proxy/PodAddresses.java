@@ -31,7 +31,7 @@ record PodAddresses(String namespace, List<Service> services, List<EndpointSlice
     private static final String SERVICE = "kubernetes.io/service-name";
 
     /** Returns the rules with resolved addresses, one app per line. */
-    String in(String rules) throws JsonProcessingException {
+    String resolveIn(String rules) throws JsonProcessingException {
         JsonNode all = Json.readTree(rules);
         List<String> apps = new ArrayList<>();
         for (Map.Entry<String, JsonNode> app : all.properties()) {
@@ -44,11 +44,11 @@ record PodAddresses(String namespace, List<Service> services, List<EndpointSlice
 
     private void resolve(JsonNode lists) {
         for (Map.Entry<String, JsonNode> each : lists.properties()) {
-            boolean texts = each.getValue().isArray() && !each.getValue().isEmpty();
+            boolean allStrings = each.getValue().isArray() && !each.getValue().isEmpty();
             for (JsonNode item : each.getValue()) {
-                texts &= item.isTextual();
+                allStrings &= item.isTextual();
             }
-            if (texts) {
+            if (allStrings) {
                 each.setValue(resolved(each.getValue()));
             }
         }
@@ -88,17 +88,18 @@ record PodAddresses(String namespace, List<Service> services, List<EndpointSlice
                 continue;
             }
             // A Service without pods has a slice without ports.
-            Optional<EndpointPort> its = Objects.requireNonNullElse(slice.getPorts(), List.<EndpointPort>of()).stream()
-                    .filter(each -> Objects.requireNonNullElse(each.getName(), "")
-                            .equals(Objects.requireNonNullElse(port.getName(), "")))
-                    .findFirst();
+            Optional<EndpointPort> slicePort =
+                    Objects.requireNonNullElse(slice.getPorts(), List.<EndpointPort>of()).stream()
+                            .filter(each -> Objects.requireNonNullElse(each.getName(), "")
+                                    .equals(Objects.requireNonNullElse(port.getName(), "")))
+                            .findFirst();
             for (Endpoint endpoint : Objects.requireNonNullElse(slice.getEndpoints(), List.<Endpoint>of())) {
                 EndpointConditions conditions =
                         Objects.requireNonNullElse(endpoint.getConditions(), new EndpointConditions());
-                if (its.isPresent() && wanted.test(conditions)) {
+                if (slicePort.isPresent() && wanted.test(conditions)) {
                     String ip = endpoint.getAddresses().get(0);
                     found.add((ip.contains(":") ? "[" + ip + "]" : ip) + ":"
-                            + its.get().getPort());
+                            + slicePort.get().getPort());
                 }
             }
         }

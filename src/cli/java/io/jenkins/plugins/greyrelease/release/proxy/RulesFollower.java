@@ -36,13 +36,13 @@ public final class RulesFollower implements AutoCloseable {
     private final String name;
     private final Scheduler scheduler;
     private final Consumer<String> rules;
-    private final Consumer<String> trouble;
+    private final Consumer<String> onProblem;
     private final AtomicBoolean waiting = new AtomicBoolean();
     private final Reflector<ConfigMap> maps;
     private final Reflector<Service> services;
     private final Reflector<EndpointSlice> slices;
     private String last = "";
-    private String said = "";
+    private String reportedProblem = "";
 
     /** Identifies the ConfigMap. */
     public record Place(Cluster cluster, String namespace, String name) {}
@@ -51,15 +51,16 @@ public final class RulesFollower implements AutoCloseable {
      * Starts watching.
      *
      * @param rules receives the rules as JSON whenever they change
-     * @param trouble receives an error message when the rules cannot be read, and an empty string on recovery
+     * @param onProblem receives an error message when the rules cannot be read, and an empty string on recovery
      */
-    public RulesFollower(Place place, Scheduler scheduler, Ids ids, Consumer<String> rules, Consumer<String> trouble) {
+    public RulesFollower(
+            Place place, Scheduler scheduler, Ids ids, Consumer<String> rules, Consumer<String> onProblem) {
         this.cluster = place.cluster();
         this.namespace = place.namespace();
         this.name = place.name();
         this.scheduler = scheduler;
         this.rules = rules;
-        this.trouble = trouble;
+        this.onProblem = onProblem;
         Informers informers = new Informers(scheduler, ids);
         maps = open(informers, Kind.CONFIG_MAP, new ProxyRules().selector());
         services = open(informers, Kind.SERVICE, Selector.EVERYTHING);
@@ -76,13 +77,13 @@ public final class RulesFollower implements AutoCloseable {
 
     private void changed() {
         if (waiting.compareAndSet(false, true)) {
-            scheduler.after(WINDOW, this::look);
+            scheduler.after(WINDOW, this::refresh);
         }
     }
 
-    private synchronized void look() {
+    private synchronized void refresh() {
         waiting.set(false);
-        String unread = !all().allMatch(Reflector::synced)
+        String readProblem = !all().allMatch(Reflector::synced)
                 ? ""
                 : maps.get(name)
                         .map(this::read)
@@ -91,10 +92,10 @@ public final class RulesFollower implements AutoCloseable {
         String problem = all().flatMap(each -> each.problem().stream())
                 .findFirst()
                 .map(Throwable::getMessage)
-                .orElse(unread);
-        if (!problem.equals(said)) {
-            said = problem;
-            trouble.accept(problem);
+                .orElse(readProblem);
+        if (!problem.equals(reportedProblem)) {
+            reportedProblem = problem;
+            onProblem.accept(problem);
         }
     }
 
@@ -106,7 +107,7 @@ public final class RulesFollower implements AutoCloseable {
     private String read(ConfigMap map) {
         try {
             String now = new PodAddresses(namespace, services.all(), slices.all())
-                    .in(map.getData().get(ProxyRules.KEY));
+                    .resolveIn(map.getData().get(ProxyRules.KEY));
             if (!now.equals(last)) {
                 rules.accept(now);
                 last = now;

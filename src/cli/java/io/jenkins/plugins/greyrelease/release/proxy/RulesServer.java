@@ -29,7 +29,7 @@ public final class RulesServer implements AutoCloseable {
     private static final int UNAVAILABLE = 503;
 
     /** The current rules, and a future that completes when they are replaced. */
-    private record State(String rules, String tag, CompletableFuture<Void> over) {
+    private record State(String rules, String tag, CompletableFuture<Void> replaced) {
         static State of(String rules) {
             String tag = rules.isEmpty() ? "" : '"' + Hashes.sha256(rules).substring(0, 16) + '"';
             return new State(rules, tag, new CompletableFuture<>());
@@ -50,7 +50,7 @@ public final class RulesServer implements AutoCloseable {
         this.scheduler = scheduler;
         server = HttpServer.create(address, 0);
         server.setExecutor(threads);
-        server.createContext("/", this::answer);
+        server.createContext("/", this::handle);
         server.start();
     }
 
@@ -60,10 +60,10 @@ public final class RulesServer implements AutoCloseable {
 
     /** Replaces the served rules. */
     public void offer(String other) {
-        state.getAndSet(State.of(other)).over().complete(null);
+        state.getAndSet(State.of(other)).replaced().complete(null);
     }
 
-    private void answer(HttpExchange exchange) throws IOException {
+    private void handle(HttpExchange exchange) throws IOException {
         String query = exchange.getRequestURI().getRawQuery();
         Matcher wait = WAIT.matcher(query == null ? "" : query);
         State now = state.get();
@@ -71,12 +71,12 @@ public final class RulesServer implements AutoCloseable {
             send(exchange, BAD_METHOD, "rules are only read here\n");
         } else if (query != null && !wait.matches()) {
             send(exchange, BAD_REQUEST, "the only parameter is wait, with 1 to 60 seconds\n");
-        } else if (query != null && (now.rules().isEmpty() || now.tag().equals(known(exchange)))) {
+        } else if (query != null && (now.rules().isEmpty() || now.tag().equals(clientTag(exchange)))) {
             // Wait without blocking a thread.
-            CompletableFuture<Void> late = new CompletableFuture<>();
+            CompletableFuture<Void> timeout = new CompletableFuture<>();
             Scheduler.Timer timer =
-                    scheduler.after(Duration.ofSeconds(Integer.parseInt(wait.group(1))), () -> late.complete(null));
-            CompletableFuture.anyOf(now.over(), late).thenRunAsync(() -> sendLate(exchange, timer), threads);
+                    scheduler.after(Duration.ofSeconds(Integer.parseInt(wait.group(1))), () -> timeout.complete(null));
+            CompletableFuture.anyOf(now.replaced(), timeout).thenRunAsync(() -> sendLate(exchange, timer), threads);
         } else {
             sendRules(exchange, now);
         }
@@ -92,7 +92,7 @@ public final class RulesServer implements AutoCloseable {
         }
     }
 
-    private static String known(HttpExchange exchange) {
+    private static String clientTag(HttpExchange exchange) {
         return exchange.getRequestHeaders().getFirst("If-None-Match");
     }
 
@@ -102,7 +102,7 @@ public final class RulesServer implements AutoCloseable {
             return;
         }
         exchange.getResponseHeaders().set("ETag", now.tag());
-        if (now.tag().equals(known(exchange))) {
+        if (now.tag().equals(clientTag(exchange))) {
             exchange.sendResponseHeaders(NOT_MODIFIED, -1);
             exchange.close();
         } else {

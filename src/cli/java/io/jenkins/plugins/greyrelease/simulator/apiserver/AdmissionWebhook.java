@@ -12,20 +12,20 @@ public interface AdmissionWebhook {
     /**
      * Reviews one write.
      *
-     * @param who the user who writes
+     * @param user the user who writes
      * @param before null for a new object
      * @param after the object to store
      * @return {@code after}, or a modified copy of the same class
      * @throws Denied to reject the write
      */
-    HasMetadata admit(String who, HasMetadata before, HasMetadata after);
+    HasMetadata admit(String user, HasMetadata before, HasMetadata after);
 
     /** Rejects a write. The client gets a 403 with this message. */
     final class Denied extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        public Denied(String why) {
-            super(why);
+        public Denied(String reason) {
+            super(reason);
         }
     }
 }

@@ -39,14 +39,14 @@ public final class ApiServer implements SimulatedApi {
     private static final String DEFAULT_NAMESPACE = "default";
 
     private final String cluster;
-    private final ChangeLog ledger = new ChangeLog();
+    private final ChangeLog changeLog = new ChangeLog();
     private final ObjectWriter writer;
     private final Deletions deletions;
     private final InformerCaches caches;
     private final Watches watches;
     private final GarbageCollector collector;
     private final Rbac rbac = new Rbac();
-    private Function<PodRequest, Optional<String>> podAnswers = asked -> Optional.empty();
+    private Function<PodRequest, Optional<String>> podAnswers = podRequest -> Optional.empty();
     private PodMetricsSource metrics;
     private PodLogs logs = PodLogs.NONE;
     private EvictionPolicy evictions = EvictionPolicy.ALLOW_ALL;
@@ -58,12 +58,12 @@ public final class ApiServer implements SimulatedApi {
      */
     public ApiServer(String cluster, Scheduler time, RandomGenerator random) {
         this.cluster = cluster;
-        this.writer = new ObjectWriter(ledger, time, new SplittableRandom(random.nextLong()));
-        this.deletions = new Deletions(ledger, time);
-        this.caches = new InformerCaches(time, ledger);
-        this.watches = new Watches(time, ledger);
-        this.collector = new GarbageCollector(this, ledger, time);
-        new QuotaStatus(this, ledger, time);
+        this.writer = new ObjectWriter(changeLog, time, new SplittableRandom(random.nextLong()));
+        this.deletions = new Deletions(changeLog, time);
+        this.caches = new InformerCaches(time, changeLog);
+        this.watches = new Watches(time, changeLog);
+        this.collector = new GarbageCollector(this, changeLog, time);
+        new QuotaStatus(this, changeLog, time);
     }
 
     @Override
@@ -79,8 +79,8 @@ public final class ApiServer implements SimulatedApi {
     @Override
     public <T extends HasMetadata> List<T> list(Kind<T> kind, String namespace, LabelSelector selector) {
         return selector == null || selector == Selector.EVERYTHING
-                ? ledger.store().list(kind, namespace)
-                : ledger.store().list(kind, namespace, selector);
+                ? changeLog.store().list(kind, namespace)
+                : changeLog.store().list(kind, namespace, selector);
     }
 
     /**
@@ -91,7 +91,7 @@ public final class ApiServer implements SimulatedApi {
         if (kind.equals(Kind.POD_METRICS) && metrics != null) {
             return metrics.listing(kind, namespace, selector);
         }
-        return new Listing<>(list(kind, namespace, selector), Long.toString(ledger.version()));
+        return new Listing<>(list(kind, namespace, selector), Long.toString(changeLog.version()));
     }
 
     /** Sets the source of pod logs. By default there are none. */
@@ -134,9 +134,10 @@ public final class ApiServer implements SimulatedApi {
     }
 
     /** Returns the location to which a pod redirects a request. */
-    String redirect(PodRequest asked) {
-        get(Kind.POD, asked.namespace(), asked.pod());
-        return podAnswers.apply(asked).orElseThrow(() -> request("", "ask", Kind.POD, asked.namespace(), asked.pod())
+    String redirect(PodRequest podRequest) {
+        get(Kind.POD, podRequest.namespace(), podRequest.pod());
+        return podAnswers.apply(podRequest).orElseThrow(() -> request(
+                        "", "ask", Kind.POD, podRequest.namespace(), podRequest.pod())
                 .refuse(Reason.SERVER_ERROR, 503, "no redirect"));
     }
 
@@ -146,57 +147,57 @@ public final class ApiServer implements SimulatedApi {
     }
 
     @Override
-    public <T extends HasMetadata> T create(String who, Kind<T> kind, T object) {
-        return create(who, kind, object, WriteOptions.FOR_REAL);
+    public <T extends HasMetadata> T create(String user, Kind<T> kind, T object) {
+        return create(user, kind, object, WriteOptions.FOR_REAL);
     }
 
     /** Like {@link #create(String, Kind, HasMetadata)}. A dry run validates everything and stores nothing. */
-    public <T extends HasMetadata> T create(String who, Kind<T> kind, T object, WriteOptions options) {
-        if (Rbac.isQuestion(kind)) {
-            return rbac.review(request(who, "create", kind, object), kind, object);
+    public <T extends HasMetadata> T create(String user, Kind<T> kind, T object, WriteOptions options) {
+        if (Rbac.isSelfReview(kind)) {
+            return rbac.review(request(user, "create", kind, object), kind, object);
         }
-        return writer.create(request(who, "create", kind, object), kind, object, options.dryRun());
+        return writer.create(request(user, "create", kind, object), kind, object, options.dryRun());
     }
 
     @Override
-    public <T extends HasMetadata> T update(String who, Kind<T> kind, T object) {
-        return update(who, kind, object, WriteOptions.FOR_REAL);
+    public <T extends HasMetadata> T update(String user, Kind<T> kind, T object) {
+        return update(user, kind, object, WriteOptions.FOR_REAL);
     }
 
     /** Like {@link #update(String, Kind, HasMetadata)}. A dry run validates everything and stores nothing. */
-    public <T extends HasMetadata> T update(String who, Kind<T> kind, T object, WriteOptions options) {
-        return writer.update(request(who, "update", kind, object), kind, object, options.dryRun());
+    public <T extends HasMetadata> T update(String user, Kind<T> kind, T object, WriteOptions options) {
+        return writer.update(request(user, "update", kind, object), kind, object, options.dryRun());
     }
 
     @Override
-    public <T extends HasMetadata> T updateStatus(String who, Kind<T> kind, T object) {
-        return writer.status(request(who, "update status of", kind, object), kind, object);
+    public <T extends HasMetadata> T updateStatus(String user, Kind<T> kind, T object) {
+        return writer.status(request(user, "update status of", kind, object), kind, object);
     }
 
     @Override
-    public Pod bind(String who, String namespace, String pod, String node) {
-        return writer.bind(request(who, "bind", Kind.POD, namespace, pod), node);
+    public Pod bind(String user, String namespace, String pod, String node) {
+        return writer.bind(request(user, "bind", Kind.POD, namespace, pod), node);
     }
 
     @Override
-    public <T extends HasMetadata> T patch(String who, Kind<T> kind, String namespace, String name, Patch patch) {
-        return patch(new Target<>(who, kind, namespace, name), patch, WriteOptions.FOR_REAL);
+    public <T extends HasMetadata> T patch(String user, Kind<T> kind, String namespace, String name, Patch patch) {
+        return patch(new Target<>(user, kind, namespace, name), patch, WriteOptions.FOR_REAL);
     }
 
     /** Identifies an object and the user who writes it. */
-    public record Target<T extends HasMetadata>(String who, Kind<T> kind, String namespace, String name) {}
+    public record Target<T extends HasMetadata>(String user, Kind<T> kind, String namespace, String name) {}
 
     /** Like {@link #patch(String, Kind, String, String, Patch)}. A dry run validates everything and stores nothing. */
     public <T extends HasMetadata> T patch(Target<T> target, Patch patch, WriteOptions options) {
-        ApiRequest request = request(target.who(), "patch", target.kind(), target.namespace(), target.name());
+        ApiRequest request = request(target.user(), "patch", target.kind(), target.namespace(), target.name());
         T current = writer.current(request, target.kind());
         T wanted = Patches.apply(request, target.kind(), current, patch, options.dryRun());
         return writer.update(request, target.kind(), wanted, options.dryRun());
     }
 
     @Override
-    public <T extends HasMetadata> T scale(String who, Kind<T> kind, String namespace, String name, int replicas) {
-        ApiRequest request = request(who, "scale", kind, namespace, name);
+    public <T extends HasMetadata> T scale(String user, Kind<T> kind, String namespace, String name, int replicas) {
+        ApiRequest request = request(user, "scale", kind, namespace, name);
         T current = writer.current(request, kind);
         Object spec = ObjectShape.get(current, "spec");
         if (spec == null || !ObjectShape.has(spec.getClass(), "replicas")) {
@@ -211,14 +212,14 @@ public final class ApiServer implements SimulatedApi {
 
     @Override
     public <T extends HasMetadata> void delete(
-            String who, Kind<T> kind, String namespace, String name, DeleteOptions options) {
-        ApiRequest request = request(who, "delete", kind, namespace, name);
+            String user, Kind<T> kind, String namespace, String name, DeleteOptions options) {
+        ApiRequest request = request(user, "delete", kind, namespace, name);
         deletions.delete(request, kind, writer.current(request, kind), options);
     }
 
     @Override
-    public void evict(String who, String namespace, String pod, DeleteOptions options) {
-        ApiRequest request = request(who, "evict", Kind.POD, namespace, pod);
+    public void evict(String user, String namespace, String pod, DeleteOptions options) {
+        ApiRequest request = request(user, "evict", Kind.POD, namespace, pod);
         Pod current = writer.current(request, Kind.POD);
         evictions.admit(this, current);
         deletions.delete(request, Kind.POD, writer.current(request, Kind.POD), options);
@@ -255,7 +256,7 @@ public final class ApiServer implements SimulatedApi {
 
     /** Registers an observer of every stored change, for traces and invariants. */
     public void observe(StoredChange.Observer observer) {
-        ledger.observe(observer);
+        changeLog.observe(observer);
     }
 
     /** Adds a webhook. Webhooks are called in the order in which they were added. */
@@ -276,7 +277,7 @@ public final class ApiServer implements SimulatedApi {
 
     /** Sets whether the per-HPA tolerance field is supported, which is the default. Older clusters drop the field. */
     public void hpaTolerance(boolean known) {
-        writer.tolerances().known(known);
+        writer.tolerances().setSupported(known);
     }
 
     /** Sets the eviction policy. By default all evictions are allowed. */
@@ -291,32 +292,32 @@ public final class ApiServer implements SimulatedApi {
 
     /** Sets how many changes of each kind are retained for watches. The default is 2000. */
     public void historyWindow(int changes) {
-        ledger.window(changes);
+        changeLog.window(changes);
     }
 
     /** Discards the change history, so that watches from older versions expire. */
     public void compact() {
-        ledger.compact();
+        changeLog.compact();
     }
 
     /** Authorizes a write of the given object. */
-    void authorize(String who, String verb, Kind<?> kind, HasMetadata object) {
-        ApiRequest request = request(who, verb, kind, object);
-        authorize(who, verb, "", kind, request.namespace(), request.name());
+    void authorize(String user, String verb, Kind<?> kind, HasMetadata object) {
+        ApiRequest request = request(user, verb, kind, object);
+        authorize(user, verb, "", kind, request.namespace(), request.name());
     }
 
     /**
      * Rejects a call that {@link #rbac} forbids, and then a call for a kind that is not served. The client runs this
      * before each call.
      */
-    void authorize(String who, String verb, String subresource, Kind<?> kind, String namespace, String name) {
-        if (!Rbac.isQuestion(kind)) {
-            ApiRequest request = request(who, verb, kind, namespace, name);
-            rbac.check(namespace == null ? request.everywhere() : request, verb, subresource);
+    void authorize(String user, String verb, String subresource, Kind<?> kind, String namespace, String name) {
+        if (!Rbac.isSelfReview(kind)) {
+            ApiRequest request = request(user, verb, kind, namespace, name);
+            rbac.check(namespace == null ? request.inAllNamespaces() : request, verb, subresource);
         }
         boolean absent = kind.equals(Kind.POD_METRICS) && metrics == null;
         if (absent || !KnownKinds.serves(kind)) {
-            throw request(who, verb, kind, namespace, name)
+            throw request(user, verb, kind, namespace, name)
                     .refuse(Reason.NOT_FOUND, 404, "the server could not find the requested resource");
         }
     }
@@ -325,7 +326,7 @@ public final class ApiServer implements SimulatedApi {
             Kind<T> kind, String namespace, String resourceVersion) {
         if (resourceVersion == null || resourceVersion.isEmpty() || resourceVersion.equals("0")) {
             return list(kind, namespace, null).stream()
-                    .map(each -> new StoredChange<>(ledger.version(), "", "create", kind, null, each))
+                    .map(each -> new StoredChange<>(changeLog.version(), "", "create", kind, null, each))
                     .toList();
         }
         ApiRequest request = request("", "watch", kind, namespace, null);
@@ -335,20 +336,20 @@ public final class ApiServer implements SimulatedApi {
         } catch (NumberFormatException e) {
             throw request.badRequest("resourceVersion: Invalid value: \"" + resourceVersion + "\"");
         }
-        List<StoredChange<T>> missed = ledger.since(kind, since);
+        List<StoredChange<T>> missed = changeLog.since(kind, since);
         if (missed == null) {
             throw request.refuse(Reason.EXPIRED, 410, "too old resource version: " + since);
         }
         return missed;
     }
 
-    private ApiRequest request(String who, String verb, Kind<?> kind, HasMetadata object) {
+    private ApiRequest request(String user, String verb, Kind<?> kind, HasMetadata object) {
         ObjectMeta meta = object.getMetadata() == null ? new ObjectMeta() : object.getMetadata();
-        return request(who, verb, kind, meta.getNamespace(), meta.getName());
+        return request(user, verb, kind, meta.getNamespace(), meta.getName());
     }
 
-    private ApiRequest request(String who, String verb, Kind<?> kind, String namespace, String name) {
+    private ApiRequest request(String user, String verb, Kind<?> kind, String namespace, String name) {
         String named = namespace == null || namespace.isEmpty() ? DEFAULT_NAMESPACE : namespace;
-        return new ApiRequest(cluster, who, verb, kind, kind.namespaced() ? named : null, name);
+        return new ApiRequest(cluster, user, verb, kind, kind.namespaced() ? named : null, name);
     }
 }

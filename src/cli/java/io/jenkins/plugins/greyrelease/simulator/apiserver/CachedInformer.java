@@ -26,7 +26,7 @@ final class CachedInformer<T extends HasMetadata> implements Informer<T> {
      */
     private final Map<String, List<T>> lists = new HashMap<>();
 
-    private final Deque<Due<T>> coming = new ArrayDeque<>();
+    private final Deque<Due<T>> pending = new ArrayDeque<>();
     private final List<Handler<T>> handlers = new ArrayList<>();
     private boolean stalled;
     private boolean armed;
@@ -70,25 +70,25 @@ final class CachedInformer<T extends HasMetadata> implements Informer<T> {
     /** Queues a change to be applied after {@code lag}, but never before an earlier change. */
     void expect(StoredChange<?> change, Duration lag) {
         @SuppressWarnings("unchecked")
-        StoredChange<T> mine = (StoredChange<T>) change;
+        StoredChange<T> typed = (StoredChange<T>) change;
         Duration at = time.elapsed().plus(lag);
-        Due<T> last = coming.peekLast();
-        coming.addLast(new Due<>(last != null && last.at().compareTo(at) > 0 ? last.at() : at, mine));
+        Due<T> last = pending.peekLast();
+        pending.addLast(new Due<>(last != null && last.at().compareTo(at) > 0 ? last.at() : at, typed));
         arm();
     }
 
     private void arm() {
-        if (!armed && !stalled && !coming.isEmpty()) {
+        if (!armed && !stalled && !pending.isEmpty()) {
             armed = true;
-            Duration wait = coming.peekFirst().at().minus(time.elapsed());
+            Duration wait = pending.peekFirst().at().minus(time.elapsed());
             time.after(wait.isNegative() ? Duration.ZERO : wait, this::deliver);
         }
     }
 
     private void deliver() {
         armed = false;
-        while (!stalled && !coming.isEmpty() && coming.peekFirst().at().compareTo(time.elapsed()) <= 0) {
-            apply(coming.removeFirst().change());
+        while (!stalled && !pending.isEmpty() && pending.peekFirst().at().compareTo(time.elapsed()) <= 0) {
+            apply(pending.removeFirst().change());
         }
         arm();
     }
@@ -106,17 +106,17 @@ final class CachedInformer<T extends HasMetadata> implements Informer<T> {
 
     private T put(T object) {
         String namespace = namespaceOf(object);
-        forget(namespace);
+        invalidate(namespace);
         return objects.put(namespace, object.getMetadata().getName(), object);
     }
 
     private T take(T object) {
         String namespace = namespaceOf(object);
-        forget(namespace);
+        invalidate(namespace);
         return objects.remove(namespace, object.getMetadata().getName());
     }
 
-    private void forget(String namespace) {
+    private void invalidate(String namespace) {
         lists.remove(namespace);
         lists.remove("");
     }

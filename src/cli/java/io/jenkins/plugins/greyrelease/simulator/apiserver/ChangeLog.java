@@ -19,7 +19,7 @@ final class ChangeLog {
     private static final int DEFAULT_WINDOW = 2000;
 
     private final ObjectStore store = new ObjectStore();
-    private final Map<Kind<?>, Past> pasts = new HashMap<>();
+    private final Map<Kind<?>, Past> histories = new HashMap<>();
     private final List<StoredChange.Observer> observers = new ArrayList<>();
     private long version = FIRST_VERSION;
     private long compacted;
@@ -27,7 +27,7 @@ final class ChangeLog {
 
     private static final class Past {
         private final Deque<StoredChange<?>> changes = new ArrayDeque<>();
-        private long lost;
+        private long lastDiscardedVersion;
     }
 
     ObjectStore store() {
@@ -44,40 +44,40 @@ final class ChangeLog {
     }
 
     /** Stores a {@linkplain Drafts draft}, and writes the next resourceVersion into it. */
-    <T extends HasMetadata> T put(String who, String verb, Kind<T> kind, T draft) {
+    <T extends HasMetadata> T put(String user, String verb, Kind<T> kind, T draft) {
         T before = store.put(kind, numbered(draft));
-        tell(new StoredChange<>(version, who, verb, kind, before, draft));
+        publish(new StoredChange<>(version, user, verb, kind, before, draft));
         return draft;
     }
 
     /** Removes an object; its last state gets the next resourceVersion. */
-    <T extends HasMetadata> void remove(String who, Kind<T> kind, T object) {
+    <T extends HasMetadata> void remove(String user, Kind<T> kind, T object) {
         T last = numbered(Drafts.of(object));
         store.remove(kind, object);
-        tell(new StoredChange<>(version, who, "delete", kind, last, null));
+        publish(new StoredChange<>(version, user, "delete", kind, last, null));
     }
 
     /** Sets how many changes of each kind are retained for watches. */
     void window(int changes) {
         window = changes;
-        pasts.values().forEach(this::trim);
+        histories.values().forEach(this::trim);
     }
 
     /** Discards the history, so that every watch from an older version expires. */
     void compact() {
         compacted = version;
-        pasts.values().forEach(past -> past.changes.clear());
+        histories.values().forEach(history -> history.changes.clear());
     }
 
     /** The changes of a kind after {@code since}, or null if they are no longer retained. */
     <T extends HasMetadata> List<StoredChange<T>> since(Kind<T> kind, long since) {
-        Past past = pasts.get(kind);
-        if (since < compacted || past != null && since < past.lost) {
+        Past history = histories.get(kind);
+        if (since < compacted || history != null && since < history.lastDiscardedVersion) {
             return null;
         }
         List<StoredChange<T>> result = new ArrayList<>();
-        if (past != null) {
-            for (StoredChange<?> change : past.changes) {
+        if (history != null) {
+            for (StoredChange<?> change : history.changes) {
                 if (change.version() > since) {
                     @SuppressWarnings("unchecked")
                     StoredChange<T> typed = (StoredChange<T>) change;
@@ -94,18 +94,18 @@ final class ChangeLog {
         return draft;
     }
 
-    private void tell(StoredChange<?> change) {
-        Past past = pasts.computeIfAbsent(change.kind(), k -> new Past());
-        past.changes.addLast(change);
-        trim(past);
+    private void publish(StoredChange<?> change) {
+        Past history = histories.computeIfAbsent(change.kind(), k -> new Past());
+        history.changes.addLast(change);
+        trim(history);
         for (StoredChange.Observer observer : observers) {
             observer.stored(change);
         }
     }
 
-    private void trim(Past past) {
-        while (past.changes.size() > window) {
-            past.lost = past.changes.removeFirst().version();
+    private void trim(Past history) {
+        while (history.changes.size() > window) {
+            history.lastDiscardedVersion = history.changes.removeFirst().version();
         }
     }
 }

@@ -22,56 +22,56 @@ final class Deletions {
     /** The finalizer for {@link Propagation#FOREGROUND}. The garbage collector removes it. */
     static final String FOREGROUND = "foregroundDeletion";
 
-    private final ChangeLog ledger;
+    private final ChangeLog changeLog;
     private final Scheduler time;
 
-    Deletions(ChangeLog ledger, Scheduler time) {
-        this.ledger = ledger;
+    Deletions(ChangeLog changeLog, Scheduler time) {
+        this.changeLog = changeLog;
         this.time = time;
     }
 
     <T extends HasMetadata> void delete(ApiRequest request, Kind<T> kind, T current, DeleteOptions options) {
         precondition(request, current, options);
-        ObjectMeta is = current.getMetadata();
+        ObjectMeta currentMeta = current.getMetadata();
         long grace = grace(current, options);
-        List<String> finalizers = finalizers(is, options.propagation());
+        List<String> finalizers = finalizers(currentMeta, options.propagation());
         if (finalizers.isEmpty() && grace == 0) {
-            ledger.remove(request.who(), kind, current);
+            changeLog.remove(request.who(), kind, current);
             return;
         }
-        boolean first = is.getDeletionTimestamp() == null;
-        Long graceBefore = is.getDeletionGracePeriodSeconds();
-        ObjectMeta meta = Drafts.copy(is);
+        boolean first = currentMeta.getDeletionTimestamp() == null;
+        Long graceBefore = currentMeta.getDeletionGracePeriodSeconds();
+        ObjectMeta meta = Drafts.copy(currentMeta);
         meta.setFinalizers(finalizers);
         if (first || graceBefore != null && grace < graceBefore) {
             meta.setDeletionTimestamp(ApiTimes.text(time.now().plusSeconds(grace)));
             meta.setDeletionGracePeriodSeconds(grace);
         }
-        if (meta.equals(is)) {
+        if (meta.equals(currentMeta)) {
             return;
         }
         T draft = Drafts.of(current, meta);
-        if (first && ObjectMetadata.counted(current)) {
+        if (first && ObjectMetadata.hasGeneration(current)) {
             ObjectMetadata.raiseGeneration(draft);
         }
         if (ObjectWriter.finished(draft)) {
-            ledger.remove(request.who(), kind, draft);
+            changeLog.remove(request.who(), kind, draft);
         } else {
-            ledger.put(request.who(), "delete", kind, draft);
+            changeLog.put(request.who(), "delete", kind, draft);
         }
     }
 
     private static void precondition(ApiRequest request, HasMetadata current, DeleteOptions options) {
-        ObjectMeta is = current.getMetadata();
-        options.uid().filter(uid -> !uid.equals(is.getUid())).ifPresent(uid -> {
-            throw request.conflict(
-                    "Precondition failed: UID in precondition: " + uid + ", UID in object meta: " + is.getUid());
+        ObjectMeta currentMeta = current.getMetadata();
+        options.uid().filter(uid -> !uid.equals(currentMeta.getUid())).ifPresent(uid -> {
+            throw request.conflict("Precondition failed: UID in precondition: " + uid + ", UID in object meta: "
+                    + currentMeta.getUid());
         });
         options.resourceVersion()
-                .filter(v -> !v.equals(is.getResourceVersion()))
+                .filter(v -> !v.equals(currentMeta.getResourceVersion()))
                 .ifPresent(v -> {
                     throw request.conflict("Precondition failed: ResourceVersion in precondition: " + v
-                            + ", ResourceVersion in object meta: " + is.getResourceVersion());
+                            + ", ResourceVersion in object meta: " + currentMeta.getResourceVersion());
                 });
     }
 

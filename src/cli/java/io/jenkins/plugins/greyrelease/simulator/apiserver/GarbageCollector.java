@@ -25,23 +25,23 @@ public final class GarbageCollector {
     /** The collector's user name. */
     public static final String WHO = "generic-garbage-collector";
 
-    private static final Duration USUAL = Duration.ofMillis(50);
-    private static final Duration RETRY = Duration.ofSeconds(1);
+    private static final Duration DEFAULT_DELAY = Duration.ofMillis(50);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
     private final SimulatedApi api;
     private final ObjectStore store;
     private final Scheduler time;
     /** The UIDs to process, in the order in which they were queued. */
-    private final Set<String> noticed = new LinkedHashSet<>();
+    private final Set<String> queued = new LinkedHashSet<>();
 
-    private Supplier<Duration> delay = () -> USUAL;
+    private Supplier<Duration> delay = () -> DEFAULT_DELAY;
     private boolean stalled;
 
-    GarbageCollector(SimulatedApi api, ChangeLog ledger, Scheduler time) {
+    GarbageCollector(SimulatedApi api, ChangeLog changeLog, Scheduler time) {
         this.api = api;
-        this.store = ledger.store();
+        this.store = changeLog.store();
         this.time = time;
-        ledger.observe(this::stored);
+        changeLog.observe(this::stored);
     }
 
     /** Sets the delay before an object is processed. The supplier is called for each object. The default is 50 ms. */
@@ -57,27 +57,27 @@ public final class GarbageCollector {
     /** Resumes the collector, which then processes all queued objects. */
     public void resume() {
         stalled = false;
-        List.copyOf(noticed).forEach(this::schedule);
+        List.copyOf(queued).forEach(this::schedule);
     }
 
     private void stored(StoredChange<?> change) {
         HasMetadata object = change.object();
         String uid = object.getMetadata().getUid();
         if (change.after() == null) {
-            store.dependents(uid).forEach(each -> notice(each.uid()));
+            store.dependents(uid).forEach(each -> enqueue(each.uid()));
             for (OwnerReference reference : object.getMetadata().getOwnerReferences()) {
                 if (store.withUid(reference.getUid()) != null) {
-                    noticeOwner(reference.getUid());
+                    enqueueOwner(reference.getUid());
                 }
             }
         } else if (deleting(object)) {
-            noticeOwner(uid);
-        } else if (hasOwnerToDoubt(object)) {
-            notice(uid);
+            enqueueOwner(uid);
+        } else if (hasMissingOrDeletingOwner(object)) {
+            enqueue(uid);
         }
     }
 
-    private boolean hasOwnerToDoubt(HasMetadata object) {
+    private boolean hasMissingOrDeletingOwner(HasMetadata object) {
         for (OwnerReference reference : object.getMetadata().getOwnerReferences()) {
             HasMetadata owner = owner(object, reference);
             if (owner == null || waitsForDependents(owner)) {
@@ -87,27 +87,27 @@ public final class GarbageCollector {
         return false;
     }
 
-    private void noticeOwner(String uid) {
+    private void enqueueOwner(String uid) {
         HasMetadata object = store.withUid(uid).object();
         if (waitsForDependents(object) || orphans(object)) {
-            notice(uid);
+            enqueue(uid);
         }
     }
 
-    private void notice(String uid) {
-        if (noticed.add(uid)) {
+    private void enqueue(String uid) {
+        if (queued.add(uid)) {
             schedule(uid);
         }
     }
 
     private void schedule(String uid) {
         if (!stalled) {
-            time.after(delay.get(), () -> look(uid));
+            time.after(delay.get(), () -> process(uid));
         }
     }
 
-    private void look(String uid) {
-        if (stalled || !noticed.remove(uid)) {
+    private void process(String uid) {
+        if (stalled || !queued.remove(uid)) {
             return;
         }
         ObjectStore.Entry<?> entry = store.withUid(uid);
@@ -118,8 +118,8 @@ public final class GarbageCollector {
             handle(entry);
         } catch (KubeException e) {
             // Rejected by an admission webhook. Retry indefinitely, as the real collector does.
-            noticed.add(uid);
-            time.after(RETRY, () -> look(uid));
+            queued.add(uid);
+            time.after(RETRY_INTERVAL, () -> process(uid));
         }
     }
 
@@ -143,13 +143,13 @@ public final class GarbageCollector {
         for (ObjectStore.Entry<?> each : dependents) {
             dropOwners(each, reference -> reference.getUid().equals(owner.uid()));
         }
-        notice(owner.uid());
+        enqueue(owner.uid());
     }
 
     private <T extends HasMetadata> void foreground(ObjectStore.Entry<T> owner) {
         boolean blocked = false;
         for (ObjectStore.Entry<?> each : store.dependents(owner.uid())) {
-            notice(each.uid());
+            enqueue(each.uid());
             blocked |= each.object().getMetadata().getOwnerReferences().stream()
                     .anyMatch(r -> r.getUid().equals(owner.uid()) && Boolean.TRUE.equals(r.getBlockOwnerDeletion()));
         }
@@ -161,21 +161,21 @@ public final class GarbageCollector {
     private <T extends HasMetadata> void deleteUnlessOwned(ObjectStore.Entry<T> entry) {
         boolean solid = false;
         boolean waiting = false;
-        List<String> useless = new ArrayList<>();
+        List<String> dangling = new ArrayList<>();
         for (OwnerReference reference : entry.object().getMetadata().getOwnerReferences()) {
             HasMetadata owner = owner(entry.object(), reference);
             if (owner == null || waitsForDependents(owner)) {
-                useless.add(reference.getUid());
+                dangling.add(reference.getUid());
                 waiting |= owner != null;
             } else {
                 solid = true;
             }
         }
-        if (useless.isEmpty()) {
+        if (dangling.isEmpty()) {
             return;
         }
         if (solid) {
-            dropOwners(entry, reference -> useless.contains(reference.getUid()));
+            dropOwners(entry, reference -> dangling.contains(reference.getUid()));
             return;
         }
         boolean hasDependents = !store.dependents(entry.uid()).isEmpty();
@@ -184,10 +184,10 @@ public final class GarbageCollector {
         api.delete(WHO, entry.kind(), meta.getNamespace(), meta.getName(), DeleteOptions.of(propagation, entry.uid()));
     }
 
-    private <T extends HasMetadata> void dropOwners(ObjectStore.Entry<T> entry, Predicate<OwnerReference> useless) {
+    private <T extends HasMetadata> void dropOwners(ObjectStore.Entry<T> entry, Predicate<OwnerReference> dangling) {
         ObjectMeta meta = entry.object().getMetadata();
         List<OwnerReference> left =
-                meta.getOwnerReferences().stream().filter(useless.negate()).toList();
+                meta.getOwnerReferences().stream().filter(dangling.negate()).toList();
         write(entry, ObjectShape.with(meta, "ownerReferences", left));
     }
 

@@ -14,18 +14,18 @@ import java.util.function.Supplier;
  */
 public final class InformerCaches {
 
-    private static final Duration USUAL = Duration.ofMillis(2);
+    private static final Duration DEFAULT_LAG = Duration.ofMillis(2);
 
     private final Scheduler time;
     private final ObjectStore store;
     private final Map<Kind<?>, CachedInformer<?>> informers = new HashMap<>();
     private final Map<Kind<?>, Supplier<Duration>> lags = new HashMap<>();
-    private Supplier<Duration> usualLag = () -> USUAL;
+    private Supplier<Duration> defaultLag = () -> DEFAULT_LAG;
 
-    InformerCaches(Scheduler time, ChangeLog ledger) {
+    InformerCaches(Scheduler time, ChangeLog changeLog) {
         this.time = time;
-        this.store = ledger.store();
-        ledger.observe(this::stored);
+        this.store = changeLog.store();
+        changeLog.observe(this::stored);
     }
 
     /** Sets the lag of this kind's cache. The supplier is called once for every change. */
@@ -35,7 +35,7 @@ public final class InformerCaches {
 
     /** Sets the lag of kinds that have no specific lag. The default is 2 ms. */
     public void lag(Supplier<Duration> lag) {
-        usualLag = lag;
+        defaultLag = lag;
     }
 
     /** Freezes the cache of this kind. */
@@ -62,7 +62,7 @@ public final class InformerCaches {
     private void stored(StoredChange<?> change) {
         CachedInformer<?> informer = informers.get(change.kind());
         if (informer != null) {
-            informer.expect(change, lags.getOrDefault(change.kind(), usualLag).get());
+            informer.expect(change, lags.getOrDefault(change.kind(), defaultLag).get());
         }
     }
 }

@@ -96,17 +96,18 @@ final class JsonPatches {
         }
         JsonNode value = operation.has("value") ? operation.get("value").deepCopy() : NullNode.getInstance();
         switch (op) {
-            case "add" -> spot(document, to, op).add(value);
-            case "replace" -> spot(document, to, op).replace(value);
-            case "remove" -> spot(document, to, op).remove();
-            case "test" -> test(to.isEmpty() ? document : spot(document, to, op).value(), value, to);
+            case "add" -> resolve(document, to, op).add(value);
+            case "replace" -> resolve(document, to, op).replace(value);
+            case "remove" -> resolve(document, to, op).remove();
+            case "test" ->
+                test(to.isEmpty() ? document : resolve(document, to, op).value(), value, to);
             case "move" -> {
-                JsonNode moved = spot(document, from(operation), op).remove();
-                spot(document, to, op).add(moved);
+                JsonNode moved = resolve(document, from(operation), op).remove();
+                resolve(document, to, op).add(moved);
             }
             case "copy" -> {
-                JsonNode copied = spot(document, from(operation), op).value();
-                spot(document, to, op).add(copied == null ? NullNode.getInstance() : copied.deepCopy());
+                JsonNode copied = resolve(document, from(operation), op).value();
+                resolve(document, to, op).add(copied == null ? NullNode.getInstance() : copied.deepCopy());
             }
             default -> throw new Failed("Unexpected kind: " + op);
         }
@@ -117,8 +118,8 @@ final class JsonPatches {
         return operation.path("from").asText();
     }
 
-    private static void test(JsonNode is, JsonNode wanted, String path) {
-        if (!(is == null ? wanted.isNull() : same(is, wanted))) {
+    private static void test(JsonNode actual, JsonNode expected, String path) {
+        if (!(actual == null ? expected.isNull() : same(actual, expected))) {
             throw new Failed("testing value " + path + " failed: test failed");
         }
     }
@@ -129,7 +130,7 @@ final class JsonPatches {
                 (a, b) -> a.getNodeType() == b.getNodeType() && a.asText().equals(b.asText()) ? 0 : 1, other);
     }
 
-    private static Spot spot(JsonNode document, String path, String op) {
+    private static Spot resolve(JsonNode document, String path, String op) {
         String[] parts = path.split("/", -1);
         JsonNode in = document;
         for (int i = 1; i < parts.length - 1 && in != null; i++) {

@@ -40,20 +40,20 @@ final class LabelIndex {
      */
     void change(Kind<?> kind, String namespace, HasMetadata before, HasMetadata after) {
         String name = (before == null ? after : before).getMetadata().getName();
-        Map<String, String> had = labels(before);
-        Map<String, String> has = labels(after);
-        had.forEach((key, value) -> {
-            if (!has.containsKey(key) || !Objects.equals(value, has.get(key))) {
+        Map<String, String> oldLabels = labels(before);
+        Map<String, String> newLabels = labels(after);
+        oldLabels.forEach((key, value) -> {
+            if (!newLabels.containsKey(key) || !Objects.equals(value, newLabels.get(key))) {
                 Label label = new Label(kind, namespace, key, value);
-                Set<String> there = names.get(label);
-                there.remove(name);
-                if (there.isEmpty()) {
+                Set<String> indexed = names.get(label);
+                indexed.remove(name);
+                if (indexed.isEmpty()) {
                     names.remove(label);
                 }
             }
         });
-        has.forEach((key, value) -> {
-            if (!had.containsKey(key) || !Objects.equals(value, had.get(key))) {
+        newLabels.forEach((key, value) -> {
+            if (!oldLabels.containsKey(key) || !Objects.equals(value, oldLabels.get(key))) {
                 names.computeIfAbsent(new Label(kind, namespace, key, value), first -> new TreeSet<>())
                         .add(name);
             }
@@ -68,9 +68,9 @@ final class LabelIndex {
         Set<String> fewest = null;
         if (selector.getMatchLabels() != null) {
             for (Map.Entry<String, String> each : selector.getMatchLabels().entrySet()) {
-                Set<String> there =
+                Set<String> indexed =
                         names.getOrDefault(new Label(kind, namespace, each.getKey(), each.getValue()), Set.of());
-                fewest = fewest == null || there.size() < fewest.size() ? there : fewest;
+                fewest = fewest == null || indexed.size() < fewest.size() ? indexed : fewest;
             }
         }
         if (fewest != null || selector.getMatchExpressions() == null) {

@@ -72,21 +72,21 @@ final class LimitRanges {
                     check(problems, item, PodRequests.amounts(own.getRequests()), PodRequests.amounts(own.getLimits()));
                 }));
         items(ranges, "Pod").forEach(item -> check(problems, item, PodRequests.requests(pod), PodRequests.limits(pod)));
-        refuse(request, problems);
+        reject(request, problems);
     }
 
     /** Rejects a claim whose storage request is outside the allowed range. */
     static void check(ApiRequest request, List<LimitRange> ranges, PersistentVolumeClaim claim) {
         List<String> problems = new ArrayList<>();
-        Map<String, BigDecimal> asked =
+        Map<String, BigDecimal> requested =
                 claim.getSpec() == null || claim.getSpec().getResources() == null
                         ? Map.of()
                         : PodRequests.amounts(claim.getSpec().getResources().getRequests());
-        items(ranges, "PersistentVolumeClaim").forEach(item -> check(problems, item, asked, asked));
-        refuse(request, problems);
+        items(ranges, "PersistentVolumeClaim").forEach(item -> check(problems, item, requested, requested));
+        reject(request, problems);
     }
 
-    private static void refuse(ApiRequest request, List<String> problems) {
+    private static void reject(ApiRequest request, List<String> problems) {
         if (!problems.isEmpty()) {
             throw request.forbidden(problems.size() == 1 ? problems.get(0) : "[" + String.join(", ", problems) + "]");
         }
@@ -98,23 +98,23 @@ final class LimitRanges {
             Map<String, BigDecimal> requests,
             Map<String, BigDecimal> limits) {
         String per = " usage per " + item.getType() + " is ";
-        amounts(item.getMin()).forEach((name, least) -> {
-            String rule = "minimum " + name + per + least;
+        amounts(item.getMin()).forEach((name, min) -> {
+            String rule = "minimum " + name + per + min;
             if (!requests.containsKey(name)) {
                 problems.add(rule + ".  No request is specified");
-            } else if (requests.get(name).compareTo(least.getNumericalAmount()) < 0) {
+            } else if (requests.get(name).compareTo(min.getNumericalAmount()) < 0) {
                 problems.add(rule + ", but request is " + Quotas.text(name, requests.get(name)));
-            } else if (limits.containsKey(name) && limits.get(name).compareTo(least.getNumericalAmount()) < 0) {
+            } else if (limits.containsKey(name) && limits.get(name).compareTo(min.getNumericalAmount()) < 0) {
                 problems.add(rule + ", but limit is " + Quotas.text(name, limits.get(name)));
             }
         });
-        amounts(item.getMax()).forEach((name, most) -> {
-            String rule = "maximum " + name + per + most;
+        amounts(item.getMax()).forEach((name, max) -> {
+            String rule = "maximum " + name + per + max;
             if (!limits.containsKey(name)) {
                 problems.add(rule + ".  No limit is specified");
-            } else if (limits.get(name).compareTo(most.getNumericalAmount()) > 0) {
+            } else if (limits.get(name).compareTo(max.getNumericalAmount()) > 0) {
                 problems.add(rule + ", but limit is " + Quotas.text(name, limits.get(name)));
-            } else if (requests.containsKey(name) && requests.get(name).compareTo(most.getNumericalAmount()) > 0) {
+            } else if (requests.containsKey(name) && requests.get(name).compareTo(max.getNumericalAmount()) > 0) {
                 problems.add(rule + ", but request is " + Quotas.text(name, requests.get(name)));
             }
         });

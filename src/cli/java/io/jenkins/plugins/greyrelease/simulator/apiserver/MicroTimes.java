@@ -20,14 +20,14 @@ final class MicroTimes {
 
     static final String FORMAT = "2006-01-02T15:04:05.000000Z07:00";
 
-    private static final DateTimeFormatter WRITTEN = DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSSSS'Z'");
+    private static final DateTimeFormatter FORMATTER = DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSSSS'Z'");
     private static final ZoneId UTC = ZoneId.of("UTC");
     private static final Pattern TEXT =
             Pattern.compile("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d\\.\\d{6}(Z|[+-]\\d\\d:\\d\\d)");
 
     private MicroTimes() {}
 
-    static boolean fits(String text) {
+    static boolean isValid(String text) {
         return TEXT.matcher(text).matches();
     }
 
@@ -38,7 +38,7 @@ final class MicroTimes {
 
             @Override
             public void serialize(ZonedDateTime time, JsonGenerator out, SerializerProvider all) throws IOException {
-                out.writeString(WRITTEN.format(time.withZoneSameInstant(UTC)));
+                out.writeString(FORMATTER.format(time.withZoneSameInstant(UTC)));
             }
         });
         module.addDeserializer(ZonedDateTime.class, new StdScalarDeserializer<>(ZonedDateTime.class) {

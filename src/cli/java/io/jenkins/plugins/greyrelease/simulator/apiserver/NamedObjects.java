@@ -19,25 +19,27 @@ final class NamedObjects<T> {
 
     /** Returns null if the object does not exist. */
     T get(String namespace, String name) {
-        Namespace<T> there = namespaces.get(namespace);
-        return there == null ? null : there.objects().get(name);
+        Namespace<T> entries = namespaces.get(namespace);
+        return entries == null ? null : entries.objects().get(name);
     }
 
     /** Returns the replaced object, or null. */
     T put(String namespace, String name, T object) {
-        Namespace<T> there =
+        Namespace<T> entries =
                 namespaces.computeIfAbsent(namespace, first -> new Namespace<>(new HashMap<>(), new TreeSet<>()));
-        T before = there.objects().put(name, object);
+        T before = entries.objects().put(name, object);
         if (before == null) {
-            there.names().add(name);
+            entries.names().add(name);
         }
         return before;
     }
 
     /** Returns the removed object, or null if it did not exist. */
     T remove(String namespace, String name) {
-        Namespace<T> there = namespaces.get(namespace);
-        return there != null && there.names().remove(name) ? there.objects().remove(name) : null;
+        Namespace<T> entries = namespaces.get(namespace);
+        return entries != null && entries.names().remove(name)
+                ? entries.objects().remove(name)
+                : null;
     }
 
     /** Returns a new list, sorted by namespace and name. A null namespace means all namespaces. */

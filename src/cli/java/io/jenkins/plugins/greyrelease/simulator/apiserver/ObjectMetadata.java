@@ -15,7 +15,7 @@ import java.util.Set;
 final class ObjectMetadata {
 
     /** The kinds whose {@code metadata.generation} counts changes to their spec. Other kinds have no generation. */
-    private static final Set<String> COUNTED = Set.of(
+    private static final Set<String> KINDS_WITH_GENERATION = Set.of(
             "Deployment",
             "ReplicaSet",
             "StatefulSet",
@@ -34,8 +34,8 @@ final class ObjectMetadata {
     private ObjectMetadata() {}
 
     /** Whether the kind has a generation. */
-    static boolean counted(HasMetadata object) {
-        return COUNTED.contains(object.getKind());
+    static boolean hasGeneration(HasMetadata object) {
+        return KINDS_WITH_GENERATION.contains(object.getKind());
     }
 
     /**
@@ -50,7 +50,7 @@ final class ObjectMetadata {
     }
 
     /** Builds the metadata of a new object. */
-    static ObjectMeta fresh(HasMetadata object, ApiRequest request, String uid, String now) {
+    static ObjectMeta forNewObject(HasMetadata object, ApiRequest request, String uid, String now) {
         ObjectMeta given = object.getMetadata();
         ObjectMeta meta = withoutNulls(given == null ? new ObjectMeta() : Drafts.copy(given));
         meta.setName(request.name());
@@ -61,7 +61,7 @@ final class ObjectMetadata {
         meta.setDeletionGracePeriodSeconds(null);
         meta.setResourceVersion(null);
         meta.setSelfLink(null);
-        meta.setGeneration(counted(object) ? 1L : null);
+        meta.setGeneration(hasGeneration(object) ? 1L : null);
         meta.setManagedFields(List.of());
         return meta;
     }
@@ -85,16 +85,22 @@ final class ObjectMetadata {
      * Records the writer in a draft's managedFields, with one entry per manager and subresource and the latest writer
      * last.
      */
-    static void sign(HasMetadata object, String who, String subresource, String now) {
+    static void recordManager(HasMetadata object, String manager, String subresource, String now) {
         ObjectMeta meta = object.getMetadata();
         List<ManagedFieldsEntry> entries = new ArrayList<>();
         for (ManagedFieldsEntry each : meta.getManagedFields()) {
-            if (!(each.getManager().equals(who) && subresource.equals(subresourceOf(each)))) {
+            if (!(each.getManager().equals(manager) && subresource.equals(subresourceOf(each)))) {
                 entries.add(each);
             }
         }
         entries.add(new ManagedFieldsEntry(
-                object.getApiVersion(), null, null, who, "Update", subresource.isEmpty() ? null : subresource, now));
+                object.getApiVersion(),
+                null,
+                null,
+                manager,
+                "Update",
+                subresource.isEmpty() ? null : subresource,
+                now));
         meta.setManagedFields(List.copyOf(entries));
     }
 

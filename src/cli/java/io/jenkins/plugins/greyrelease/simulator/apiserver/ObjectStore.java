@@ -74,18 +74,18 @@ final class ObjectStore {
         boolean relabelled = before == null
                 || !Objects.equals(
                         before.getMetadata().getLabels(), object.getMetadata().getLabels());
-        boolean disowned = before == null
+        boolean ownersChanged = before == null
                 || !before.getMetadata()
                         .getOwnerReferences()
                         .equals(object.getMetadata().getOwnerReferences());
-        if (before != null && disowned) {
+        if (before != null && ownersChanged) {
             unlink(before);
         }
         byUid.put(object.getMetadata().getUid(), new Entry<>(kind, object));
         if (relabelled) {
             byLabel.change(kind, namespaceOf(kind, object), before, object);
         }
-        if (disowned) {
+        if (ownersChanged) {
             link(object);
         }
         return before;

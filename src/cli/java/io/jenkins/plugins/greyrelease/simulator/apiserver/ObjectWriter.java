@@ -33,10 +33,10 @@ final class ObjectWriter {
     /** The alphabet of generated names. It has no vowels, to avoid forming words. */
     private static final String LETTERS = "bcdfghjklmnpqrstvwxz2456789";
 
-    private static final int SUFFIX = 5;
-    private static final int LONGEST_BASE = 63 - SUFFIX;
+    private static final int SUFFIX_LENGTH = 5;
+    private static final int MAX_BASE_LENGTH = 63 - SUFFIX_LENGTH;
 
-    private final ChangeLog ledger;
+    private final ChangeLog changeLog;
     private final Scheduler time;
     private final RandomGenerator random;
     private final List<AdmissionWebhook> webhooks = new ArrayList<>();
@@ -44,11 +44,11 @@ final class ObjectWriter {
     private final HpaTolerances tolerances = new HpaTolerances();
     private Set<String> namespaces;
 
-    ObjectWriter(ChangeLog ledger, Scheduler time, RandomGenerator random) {
-        this.ledger = ledger;
+    ObjectWriter(ChangeLog changeLog, Scheduler time, RandomGenerator random) {
+        this.changeLog = changeLog;
         this.time = time;
         this.random = random;
-        this.plugins = new PodAdmission(ledger);
+        this.plugins = new PodAdmission(changeLog);
     }
 
     void webhook(AdmissionWebhook webhook) {
@@ -68,21 +68,22 @@ final class ObjectWriter {
         return ApiTimes.text(time.now());
     }
 
-    <T extends HasMetadata> T create(ApiRequest asked, Kind<T> kind, T object, boolean dryRun) {
-        if (kind.namespaced() && namespaces != null && !namespaces.contains(asked.namespace())) {
-            throw asked.refuse(Reason.NOT_FOUND, 404, "namespaces \"" + asked.namespace() + "\" not found");
+    <T extends HasMetadata> T create(ApiRequest original, Kind<T> kind, T object, boolean dryRun) {
+        if (kind.namespaced() && namespaces != null && !namespaces.contains(original.namespace())) {
+            throw original.refuse(Reason.NOT_FOUND, 404, "namespaces \"" + original.namespace() + "\" not found");
         }
-        ApiRequest request = asked.name() == null || asked.name().isEmpty() ? generated(asked, kind, object) : asked;
-        T draft = Drafts.of(object, ObjectMetadata.fresh(object, request, uid(), now()));
-        freshStatus(draft);
+        ApiRequest request =
+                original.name() == null || original.name().isEmpty() ? generated(original, kind, object) : original;
+        T draft = Drafts.of(object, ObjectMetadata.forNewObject(object, request, uid(), now()));
+        resetStatus(draft);
         draft = admit(request, null, plugins.filled(request, tolerances.admitted(null, ApiDefaults.of(draft))));
         Validation.created(request, draft);
         plugins.check(request, draft);
-        if (ledger.store().find(kind, request.namespace(), request.name()) != null) {
+        if (changeLog.store().find(kind, request.namespace(), request.name()) != null) {
             throw request.alreadyExists();
         }
-        ObjectMetadata.sign(draft, request.who(), "", now());
-        return dryRun ? draft : ledger.put(request.who(), "create", kind, draft);
+        ObjectMetadata.recordManager(draft, request.who(), "", now());
+        return dryRun ? draft : changeLog.put(request.who(), "create", kind, draft);
     }
 
     /** Replaces everything except the status. */
@@ -100,19 +101,19 @@ final class ObjectWriter {
         if (!newSpec && draft.equals(current)) {
             return current;
         }
-        if (ObjectMetadata.counted(draft) && (newSpec || ObjectMetadata.annotationsCount(current, draft))) {
+        if (ObjectMetadata.hasGeneration(draft) && (newSpec || ObjectMetadata.annotationsCount(current, draft))) {
             ObjectMetadata.raiseGeneration(draft);
         }
         String subresource = request.verb().equals("scale") ? "scale" : "";
-        ObjectMetadata.sign(draft, request.who(), subresource, now());
+        ObjectMetadata.recordManager(draft, request.who(), subresource, now());
         if (dryRun) {
             return draft;
         }
         if (finished(draft)) {
-            ledger.remove(request.who(), kind, draft);
+            changeLog.remove(request.who(), kind, draft);
             return draft;
         }
-        return ledger.put(request.who(), request.verb(), kind, draft);
+        return changeLog.put(request.who(), request.verb(), kind, draft);
     }
 
     /**
@@ -129,17 +130,17 @@ final class ObjectWriter {
         if (wanted instanceof GenericKubernetesResource) {
             status = CustomResources.storedStatus(status);
         }
-        Map<String, String> had = current.getMetadata().getAnnotations();
+        Map<String, String> oldAnnotations = current.getMetadata().getAnnotations();
         Map<String, String> annotations =
-                current instanceof Deployment ? wanted.getMetadata().getAnnotations() : had;
-        if (Objects.equals(status, ObjectShape.get(current, "status")) && Objects.equals(annotations, had)) {
+                current instanceof Deployment ? wanted.getMetadata().getAnnotations() : oldAnnotations;
+        if (Objects.equals(status, ObjectShape.get(current, "status")) && Objects.equals(annotations, oldAnnotations)) {
             return current;
         }
         T draft = Drafts.of(current);
         ObjectShape.set(draft, "status", status);
         draft.getMetadata().setAnnotations(annotations);
-        ObjectMetadata.sign(draft, request.who(), "status", now());
-        return ledger.put(request.who(), "status", kind, draft);
+        ObjectMetadata.recordManager(draft, request.who(), "status", now());
+        return changeLog.put(request.who(), "status", kind, draft);
     }
 
     /** The binding subresource. Sets the node, bypassing defaulting and the pod webhooks. */
@@ -151,11 +152,11 @@ final class ObjectWriter {
         }
         Pod draft = Drafts.of(current);
         draft.setSpec(ObjectShape.with(current.getSpec(), "nodeName", node));
-        return ledger.put(request.who(), "update", Kind.POD, draft);
+        return changeLog.put(request.who(), "update", Kind.POD, draft);
     }
 
     <T extends HasMetadata> T current(ApiRequest request, Kind<T> kind) {
-        T current = ledger.store().find(kind, request.namespace(), request.name());
+        T current = changeLog.store().find(kind, request.namespace(), request.name());
         if (current == null) {
             throw request.notFound();
         }
@@ -170,13 +171,13 @@ final class ObjectWriter {
     }
 
     private static void precondition(ApiRequest request, HasMetadata current, ObjectMeta given) {
-        ObjectMeta is = current.getMetadata();
-        if (given.getUid() != null && !given.getUid().equals(is.getUid())) {
+        ObjectMeta currentMeta = current.getMetadata();
+        if (given.getUid() != null && !given.getUid().equals(currentMeta.getUid())) {
             throw request.conflict("Precondition failed: UID in precondition: " + given.getUid()
-                    + ", UID in object meta: " + is.getUid());
+                    + ", UID in object meta: " + currentMeta.getUid());
         }
         String version = given.getResourceVersion();
-        if (version != null && !version.isEmpty() && !version.equals(is.getResourceVersion())) {
+        if (version != null && !version.isEmpty() && !version.equals(currentMeta.getResourceVersion())) {
             throw request.stale();
         }
     }
@@ -199,7 +200,7 @@ final class ObjectWriter {
     }
 
     /** Drops the client's status from a new object. Nodes keep theirs, because a kubelet sends it on registration. */
-    private static void freshStatus(HasMetadata draft) {
+    private static void resetStatus(HasMetadata draft) {
         if (draft instanceof Pod pod) {
             pod.setStatus(new PodStatus());
             pod.getStatus().setPhase("Pending");
@@ -209,23 +210,23 @@ final class ObjectWriter {
         }
     }
 
-    private ApiRequest generated(ApiRequest asked, Kind<?> kind, HasMetadata object) {
+    private ApiRequest generated(ApiRequest original, Kind<?> kind, HasMetadata object) {
         ObjectMeta meta = object.getMetadata();
         String base = meta == null ? null : meta.getGenerateName();
         if (base == null || base.isEmpty()) {
-            throw asked.invalid("metadata.name: Required value: name or generateName is required");
+            throw original.invalid("metadata.name: Required value: name or generateName is required");
         }
-        String start = base.substring(0, Math.min(base.length(), LONGEST_BASE));
-        ApiRequest named = asked.named(start + suffix());
-        while (ledger.store().find(kind, asked.namespace(), named.name()) != null) {
-            named = asked.named(start + suffix());
+        String start = base.substring(0, Math.min(base.length(), MAX_BASE_LENGTH));
+        ApiRequest named = original.named(start + suffix());
+        while (changeLog.store().find(kind, original.namespace(), named.name()) != null) {
+            named = original.named(start + suffix());
         }
         return named;
     }
 
     private String suffix() {
         StringBuilder suffix = new StringBuilder();
-        for (int i = 0; i < SUFFIX; i++) {
+        for (int i = 0; i < SUFFIX_LENGTH; i++) {
             suffix.append(LETTERS.charAt(random.nextInt(LETTERS.length())));
         }
         return suffix.toString();

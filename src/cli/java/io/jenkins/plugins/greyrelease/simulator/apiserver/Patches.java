@@ -20,7 +20,7 @@ import java.util.Map;
  */
 final class Patches {
 
-    private static final int MOST_OPERATIONS = 10_000;
+    private static final int MAX_OPERATIONS = 10_000;
 
     private Patches() {}
 
@@ -49,9 +49,9 @@ final class Patches {
         }
     }
 
-    private static KubeException invalid(ApiRequest request, JsonNode after, String why) {
+    private static KubeException invalid(ApiRequest request, JsonNode after, String reason) {
         return request.refuse(
-                Reason.INVALID, 422, " \"\" is invalid: patch: Invalid value: " + quoted(after) + ": " + why);
+                Reason.INVALID, 422, " \"\" is invalid: patch: Invalid value: " + quoted(after) + ": " + reason);
     }
 
     private static String quoted(JsonNode value) {
@@ -73,11 +73,11 @@ final class Patches {
     }
 
     private static JsonNode jsonPatch(ApiRequest request, JsonNode body, ObjectNode before) {
-        if (body.size() > MOST_OPERATIONS) {
+        if (body.size() > MAX_OPERATIONS) {
             throw request.refuse(
                     Reason.INVALID,
                     413,
-                    "The allowed maximum operations in a JSON patch is " + MOST_OPERATIONS + ", got " + body.size());
+                    "The allowed maximum operations in a JSON patch is " + MAX_OPERATIONS + ", got " + body.size());
         }
         try {
             return JsonPatches.apply(before, body);

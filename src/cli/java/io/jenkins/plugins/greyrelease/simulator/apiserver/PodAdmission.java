@@ -18,15 +18,15 @@ import java.util.Map;
 final class PodAdmission {
 
     /** The built-in PriorityClasses. */
-    private static final Map<String, Integer> SYSTEM =
+    private static final Map<String, Integer> SYSTEM_PRIORITIES =
             Map.of("system-cluster-critical", 2_000_000_000, "system-node-critical", 2_000_001_000);
 
     private final ObjectStore store;
     private final Quotas quotas;
 
-    PodAdmission(ChangeLog ledger) {
-        this.store = ledger.store();
-        this.quotas = new Quotas(ledger);
+    PodAdmission(ChangeLog changeLog) {
+        this.store = changeLog.store();
+        this.quotas = new Quotas(changeLog);
     }
 
     /** Applies the mutating plugins to a new object. */
@@ -75,27 +75,27 @@ final class PodAdmission {
     private PodSpec priority(ApiRequest request, PodSpec spec) {
         String name = spec.getPriorityClassName();
         if (name == null || name.isEmpty()) {
-            PriorityClass usual = store.list(Kind.PRIORITY_CLASS, null).stream()
+            PriorityClass globalDefault = store.list(Kind.PRIORITY_CLASS, null).stream()
                     .filter(each -> Boolean.TRUE.equals(each.getGlobalDefault()))
                     .min(Comparator.comparing(PriorityClass::getValue))
                     .orElse(null);
-            return usual == null
+            return globalDefault == null
                     ? spec
                     : prioritized(
                             ObjectShape.with(
                                     spec,
                                     "priorityClassName",
-                                    usual.getMetadata().getName()),
-                            usual);
+                                    globalDefault.getMetadata().getName()),
+                            globalDefault);
         }
         PriorityClass known = store.find(Kind.PRIORITY_CLASS, null, name);
         if (known != null) {
             return prioritized(spec, known);
         }
-        if (!SYSTEM.containsKey(name)) {
+        if (!SYSTEM_PRIORITIES.containsKey(name)) {
             throw request.forbidden("no PriorityClass with name " + name + " was found");
         }
-        return ObjectShape.with(spec, "priority", SYSTEM.get(name));
+        return ObjectShape.with(spec, "priority", SYSTEM_PRIORITIES.get(name));
     }
 
     private static PodSpec prioritized(PodSpec spec, PriorityClass by) {

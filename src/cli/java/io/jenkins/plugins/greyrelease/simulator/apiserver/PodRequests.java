@@ -35,7 +35,7 @@ final class PodRequests {
     }
 
     /** Whether the pod specifies pod-level resources. */
-    static boolean ofItsOwn(Pod pod) {
+    static boolean hasPodLevelResources(Pod pod) {
         ResourceRequirements own = pod.getSpec().getResources();
         return own != null
                 && !(amounts(own.getRequests()).isEmpty()
@@ -47,19 +47,19 @@ final class PodRequests {
         Map<String, BigDecimal> sum = new TreeMap<>();
         spec.getContainers().forEach(each -> merge(sum, of(each, side), BigDecimal::add));
         Map<String, BigDecimal> sidecars = new TreeMap<>();
-        Map<String, BigDecimal> most = new TreeMap<>();
+        Map<String, BigDecimal> initMax = new TreeMap<>();
         for (Container each : spec.getInitContainers()) {
-            Map<String, BigDecimal> now = of(each, side);
+            Map<String, BigDecimal> amounts = of(each, side);
             if ("Always".equals(each.getRestartPolicy())) {
-                merge(sum, now, BigDecimal::add);
-                merge(sidecars, now, BigDecimal::add);
-                merge(most, sidecars, BigDecimal::max);
+                merge(sum, amounts, BigDecimal::add);
+                merge(sidecars, amounts, BigDecimal::add);
+                merge(initMax, sidecars, BigDecimal::max);
             } else {
-                merge(now, sidecars, BigDecimal::add);
-                merge(most, now, BigDecimal::max);
+                merge(amounts, sidecars, BigDecimal::add);
+                merge(initMax, amounts, BigDecimal::max);
             }
         }
-        merge(sum, most, BigDecimal::max);
+        merge(sum, initMax, BigDecimal::max);
         if (spec.getResources() != null) {
             sum.putAll(amounts(side.apply(spec.getResources())));
         }
@@ -67,8 +67,8 @@ final class PodRequests {
     }
 
     private static void merge(
-            Map<String, BigDecimal> into, Map<String, BigDecimal> more, BinaryOperator<BigDecimal> how) {
-        more.forEach((name, amount) -> into.merge(name, amount, how));
+            Map<String, BigDecimal> into, Map<String, BigDecimal> more, BinaryOperator<BigDecimal> combiner) {
+        more.forEach((name, amount) -> into.merge(name, amount, combiner));
     }
 
     private static Map<String, BigDecimal> of(

@@ -30,18 +30,19 @@ final class QuotaScopeRules {
 
     private static boolean matches(ScopedResourceSelectorRequirement scope, Pod pod) {
         return switch (scope.getScopeName()) {
-            case "Terminating" -> ends(pod);
-            case "NotTerminating" -> !ends(pod);
+            case "Terminating" -> isTerminating(pod);
+            case "NotTerminating" -> !isTerminating(pod);
             case "BestEffort" -> isBestEffort(pod);
             case "NotBestEffort" -> !isBestEffort(pod);
             case "PriorityClass" -> priority(scope, pod.getSpec().getPriorityClassName());
-            case "CrossNamespacePodAffinity" -> looksElsewhere(pod.getSpec().getAffinity());
+            case "CrossNamespacePodAffinity" ->
+                hasCrossNamespaceAffinity(pod.getSpec().getAffinity());
             default -> false;
         };
     }
 
     /** Whether the pod has activeDeadlineSeconds, which Job pods may have but Deployment pods do not. */
-    private static boolean ends(Pod pod) {
+    private static boolean isTerminating(Pod pod) {
         Long deadline = pod.getSpec().getActiveDeadlineSeconds();
         return deadline != null && deadline >= 0;
     }
@@ -66,10 +67,10 @@ final class QuotaScopeRules {
                                         pod.getSpec().getInitContainers().stream())
                                 .map(Container::getResources))
                 .filter(Objects::nonNull)
-                .noneMatch(QuotaScopeRules::asks);
+                .noneMatch(QuotaScopeRules::hasCpuOrMemory);
     }
 
-    private static boolean asks(ResourceRequirements resources) {
+    private static boolean hasCpuOrMemory(ResourceRequirements resources) {
         return Stream.of(resources.getRequests(), resources.getLimits())
                 .filter(Objects::nonNull)
                 .flatMap(each -> each.entrySet().stream())
@@ -77,7 +78,7 @@ final class QuotaScopeRules {
                         && each.getValue().getNumericalAmount().signum() > 0);
     }
 
-    private static boolean looksElsewhere(Affinity affinity) {
+    private static boolean hasCrossNamespaceAffinity(Affinity affinity) {
         if (affinity == null) {
             return false;
         }

@@ -24,12 +24,12 @@ final class QuotaStatus {
     private final Quotas quotas;
     private final Set<String> scheduled = new LinkedHashSet<>();
 
-    QuotaStatus(SimulatedApi api, ChangeLog ledger, Scheduler time) {
+    QuotaStatus(SimulatedApi api, ChangeLog changeLog, Scheduler time) {
         this.api = api;
-        this.store = ledger.store();
+        this.store = changeLog.store();
         this.time = time;
-        this.quotas = new Quotas(ledger);
-        ledger.observe(this::stored);
+        this.quotas = new Quotas(changeLog);
+        changeLog.observe(this::stored);
     }
 
     private void stored(StoredChange<?> change) {

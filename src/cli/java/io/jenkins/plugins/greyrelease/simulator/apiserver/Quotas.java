@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 final class Quotas {
 
     /** The resources that every container must specify if a quota tracks them. */
-    private static final Set<String> DEMANDED =
+    private static final Set<String> REQUIRED_RESOURCES =
             Set.of("cpu", "memory", "requests.cpu", "requests.memory", "limits.cpu", "limits.memory");
 
     /** The kinds whose count a quota may limit without the {@code count/} prefix. */
@@ -36,8 +36,8 @@ final class Quotas {
 
     private final ObjectStore store;
 
-    Quotas(ChangeLog ledger) {
-        this.store = ledger.store();
+    Quotas(ChangeLog changeLog) {
+        this.store = changeLog.store();
     }
 
     /** Rejects an object that would exceed a quota of its namespace. */
@@ -49,41 +49,41 @@ final class Quotas {
         if (quotas.isEmpty()) {
             return;
         }
-        Map<String, BigDecimal> takes = takes(request.kind(), object);
+        Map<String, BigDecimal> usage = usage(request.kind(), object);
         for (ResourceQuota quota : quotas) {
             if (quota.getSpec() != null && QuotaScopeRules.match(quota.getSpec(), object)) {
-                admit(request, object, takes, quota);
+                admit(request, object, usage, quota);
             }
         }
     }
 
-    private void admit(ApiRequest request, HasMetadata object, Map<String, BigDecimal> takes, ResourceQuota quota) {
+    private void admit(ApiRequest request, HasMetadata object, Map<String, BigDecimal> usage, ResourceQuota quota) {
         Map<String, Quantity> hard = hard(quota);
         String name = quota.getMetadata().getName();
-        if (object instanceof Pod pod && !PodRequests.ofItsOwn(pod)) {
-            String silent = silent(pod, hard.keySet());
-            if (!silent.isEmpty()) {
-                throw request.overQuota("failed quota: " + name + ": must specify " + silent);
+        if (object instanceof Pod pod && !PodRequests.hasPodLevelResources(pod)) {
+            String missing = missingResources(pod, hard.keySet());
+            if (!missing.isEmpty()) {
+                throw request.overQuota("failed quota: " + name + ": must specify " + missing);
             }
         }
-        Map<String, BigDecimal> asked = new TreeMap<>(takes);
-        asked.keySet().retainAll(hard.keySet());
-        asked.values().removeIf(amount -> amount.signum() == 0);
-        if (asked.isEmpty()) {
+        Map<String, BigDecimal> requested = new TreeMap<>(usage);
+        requested.keySet().retainAll(hard.keySet());
+        requested.values().removeIf(amount -> amount.signum() == 0);
+        if (requested.isEmpty()) {
             return;
         }
         Map<String, BigDecimal> used = used(quota);
         List<String> over = new ArrayList<>();
-        asked.forEach((resource, amount) -> {
+        requested.forEach((resource, amount) -> {
             if (used.get(resource).add(amount).compareTo(hard.get(resource).getNumericalAmount()) > 0) {
                 over.add(resource);
             }
         });
         if (!over.isEmpty()) {
             throw request.overQuota("exceeded quota: " + name + ", requested: "
-                    + say(over, r -> text(r, asked.get(r))) + ", used: "
-                    + say(over, r -> text(r, used.get(r))) + ", limited: "
-                    + say(over, r -> hard.get(r).toString()));
+                    + format(over, r -> text(r, requested.get(r))) + ", used: "
+                    + format(over, r -> text(r, used.get(r))) + ", limited: "
+                    + format(over, r -> hard.get(r).toString()));
         }
     }
 
@@ -98,7 +98,7 @@ final class Quotas {
             if (kind.namespaced() && counted) {
                 for (HasMetadata each : store.list(kind, quota.getMetadata().getNamespace())) {
                     if (QuotaScopeRules.match(quota.getSpec(), each)) {
-                        takes(kind, each)
+                        usage(kind, each)
                                 .forEach((resource, amount) ->
                                         used.computeIfPresent(resource, (same, sum) -> sum.add(amount)));
                     }
@@ -115,25 +115,25 @@ final class Quotas {
     }
 
     /** An object's resource usage, under every name that a quota can use for it. */
-    private static Map<String, BigDecimal> takes(Kind<?> kind, HasMetadata object) {
-        Map<String, BigDecimal> takes = new TreeMap<>();
-        takes.put(count(kind), BigDecimal.ONE);
+    private static Map<String, BigDecimal> usage(Kind<?> kind, HasMetadata object) {
+        Map<String, BigDecimal> usage = new TreeMap<>();
+        usage.put(count(kind), BigDecimal.ONE);
         if (!(object instanceof Pod pod)) {
             if (PLAIN.contains(kind.plural())) {
-                takes.put(kind.plural(), BigDecimal.ONE);
+                usage.put(kind.plural(), BigDecimal.ONE);
             }
-            return takes;
+            return usage;
         }
         String phase = pod.getStatus() == null ? null : pod.getStatus().getPhase();
         if (!"Succeeded".equals(phase) && !"Failed".equals(phase)) {
-            takes.put("pods", BigDecimal.ONE);
+            usage.put("pods", BigDecimal.ONE);
             PodRequests.requests(pod).forEach((name, amount) -> {
-                takes.put("requests." + name, amount);
-                takes.put(name, amount);
+                usage.put("requests." + name, amount);
+                usage.put(name, amount);
             });
-            PodRequests.limits(pod).forEach((name, amount) -> takes.put("limits." + name, amount));
+            PodRequests.limits(pod).forEach((name, amount) -> usage.put("limits." + name, amount));
         }
-        return takes;
+        return usage;
     }
 
     private static String count(Kind<?> kind) {
@@ -144,19 +144,19 @@ final class Quotas {
      * Lists missing requests and limits, such as {@code limits.cpu for: server}. Empty if every container specifies all
      * resources that the quota tracks.
      */
-    private static String silent(Pod pod, Set<String> hard) {
-        Map<String, Set<String>> silent = new TreeMap<>();
+    private static String missingResources(Pod pod, Set<String> hard) {
+        Map<String, Set<String>> missing = new TreeMap<>();
         Stream.concat(pod.getSpec().getContainers().stream(), pod.getSpec().getInitContainers().stream())
                 .forEach(container -> hard.stream()
-                        .filter(each -> DEMANDED.contains(each) && !says(container, each))
-                        .forEach(each -> silent.computeIfAbsent(each, resource -> new TreeSet<>())
+                        .filter(each -> REQUIRED_RESOURCES.contains(each) && !specifies(container, each))
+                        .forEach(each -> missing.computeIfAbsent(each, resource -> new TreeSet<>())
                                 .add(container.getName())));
-        return silent.entrySet().stream()
+        return missing.entrySet().stream()
                 .map(each -> each.getKey() + " for: " + String.join(",", each.getValue()))
                 .collect(Collectors.joining("; "));
     }
 
-    private static boolean says(Container container, String resource) {
+    private static boolean specifies(Container container, String resource) {
         ResourceRequirements resources = container.getResources();
         if (resources == null) {
             return false;
@@ -165,7 +165,7 @@ final class Quotas {
         return side != null && side.containsKey(resource.substring(resource.indexOf('.') + 1));
     }
 
-    private static String say(List<String> resources, Function<String, String> amount) {
+    private static String format(List<String> resources, Function<String, String> amount) {
         return resources.stream().map(r -> r + "=" + amount.apply(r)).collect(Collectors.joining(","));
     }
 

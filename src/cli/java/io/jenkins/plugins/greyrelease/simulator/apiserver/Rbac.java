@@ -43,8 +43,8 @@ public final class Rbac {
                     && (covers(namespace, asked.namespace) || asked.namespace == null);
         }
 
-        private static boolean covers(String mine, String theirs) {
-            return mine.equals(ANY) || mine.equals(theirs);
+        private static boolean covers(String pattern, String value) {
+            return pattern.equals(ANY) || pattern.equals(value);
         }
     }
 
@@ -65,12 +65,12 @@ public final class Rbac {
         private boolean covers(Asked asked) {
             return user.equals(asked.user)
                     && (namespace.equals(ANY) || namespace.equals(asked.namespace))
-                    && one(rule.getVerbs(), asked.verb)
-                    && one(rule.getApiGroups(), asked.group)
-                    && one(rule.getResources(), asked.resource);
+                    && includes(rule.getVerbs(), asked.verb)
+                    && includes(rule.getApiGroups(), asked.group)
+                    && includes(rule.getResources(), asked.resource);
         }
 
-        private static boolean one(List<String> given, String asked) {
+        private static boolean includes(List<String> given, String asked) {
             return given.contains(ANY) || given.contains(asked);
         }
     }
@@ -142,7 +142,7 @@ public final class Rbac {
     }
 
     /** Whether the kind is a self-subject review, which every user may create. */
-    static boolean isQuestion(Kind<?> kind) {
+    static boolean isSelfReview(Kind<?> kind) {
         return kind.equals(Kind.SELF_SUBJECT_ACCESS_REVIEW)
                 || kind.equals(Kind.SELF_SUBJECT_RULES_REVIEW)
                 || kind.equals(Kind.SELF_SUBJECT_REVIEW);
@@ -170,9 +170,9 @@ public final class Rbac {
     }
 
     private SelfSubjectAccessReview access(String user, SelfSubjectAccessReview review) {
-        ResourceAttributes about =
+        ResourceAttributes attributes =
                 review.getSpec() == null ? null : review.getSpec().getResourceAttributes();
-        boolean allowed = about == null || allows(asked(user, about));
+        boolean allowed = attributes == null || allows(asked(user, attributes));
         return new SelfSubjectAccessReviewBuilder(review)
                 .withNewStatus()
                 .withAllowed(allowed)
@@ -191,7 +191,7 @@ public final class Rbac {
             throw request.badRequest("no namespace on request");
         }
         boolean denied = denials.stream().anyMatch(each -> each.user().equals(request.who()));
-        List<ResourceRule> told = !limited(request.who())
+        List<ResourceRule> reported = !limited(request.who())
                 ? List.of(rule(List.of(ANY), List.of(ANY), List.of(ANY)))
                 : grants.stream()
                         .filter(each -> each.user().equals(request.who()))
@@ -203,7 +203,7 @@ public final class Rbac {
         return new SelfSubjectRulesReviewBuilder(review)
                 .withNewStatus()
                 .withIncomplete(denied)
-                .withResourceRules(denied ? List.of() : told)
+                .withResourceRules(denied ? List.of() : reported)
                 .endStatus()
                 .build();
     }
@@ -216,16 +216,16 @@ public final class Rbac {
                 .build();
     }
 
-    private static Asked asked(String user, ResourceAttributes about) {
-        String subresource = about.getSubresource();
+    private static Asked asked(String user, ResourceAttributes attributes) {
+        String subresource = attributes.getSubresource();
         String resource = subresource == null || subresource.isEmpty()
-                ? about.getResource()
-                : about.getResource() + "/" + subresource;
-        String namespace = about.getNamespace();
+                ? attributes.getResource()
+                : attributes.getResource() + "/" + subresource;
+        String namespace = attributes.getNamespace();
         return new Asked(
                 user,
-                about.getVerb(),
-                Objects.requireNonNullElse(about.getGroup(), ""),
+                attributes.getVerb(),
+                Objects.requireNonNullElse(attributes.getGroup(), ""),
                 resource,
                 namespace == null || namespace.isEmpty() ? null : namespace);
     }

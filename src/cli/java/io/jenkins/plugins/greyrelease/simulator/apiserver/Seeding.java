@@ -17,23 +17,23 @@ public final class Seeding {
      *
      * @throws ManifestException if the server rejects an object
      */
-    public static void create(Manifests manifests, SimulatedApi api, String who) {
+    public static void create(Manifests manifests, SimulatedApi api, String user) {
         for (HasMetadata object : manifests.objects()) {
             try {
-                create(api, who, object);
+                create(api, user, object);
             } catch (KubeException | StrictDecoder.Misfit e) {
                 throw new ManifestException(List.of(e.getMessage()));
             }
         }
     }
 
-    private static <T extends HasMetadata> void create(SimulatedApi api, String who, HasMetadata object) {
+    private static <T extends HasMetadata> void create(SimulatedApi api, String user, HasMetadata object) {
         @SuppressWarnings("unchecked")
         Kind<T> kind = (Kind<T>) KnownKinds.find(object.getApiVersion(), object.getKind())
                 .orElseThrow(() -> new IllegalArgumentException("not served: " + object.getKind()));
         // Unknown fields are dropped, as they are over HTTP.
         api.create(
-                who,
+                user,
                 kind,
                 StrictDecoder.read(kind.type(), PlainJson.MAPPER.valueToTree(object))
                         .object());

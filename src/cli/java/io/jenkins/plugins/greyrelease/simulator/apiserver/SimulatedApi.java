@@ -41,35 +41,36 @@ public interface SimulatedApi {
     <T extends HasMetadata> List<T> list(Kind<T> kind, String namespace, LabelSelector selector);
 
     /** Creates an object. Supports {@code generateName}. */
-    <T extends HasMetadata> T create(String who, Kind<T> kind, T object);
+    <T extends HasMetadata> T create(String user, Kind<T> kind, T object);
 
     /** Replaces the spec and metadata, but not the status. Increments the generation if the spec changed. */
-    <T extends HasMetadata> T update(String who, Kind<T> kind, T object);
+    <T extends HasMetadata> T update(String user, Kind<T> kind, T object);
 
     /** Replaces status only. */
-    <T extends HasMetadata> T updateStatus(String who, Kind<T> kind, T object);
+    <T extends HasMetadata> T updateStatus(String user, Kind<T> kind, T object);
 
     /** The binding subresource, which assigns a pod to a node. */
-    Pod bind(String who, String namespace, String pod, String node);
+    Pod bind(String user, String namespace, String pod, String node);
 
     /** Patches the object, except for its status. */
-    <T extends HasMetadata> T patch(String who, Kind<T> kind, String namespace, String name, Patch patch);
+    <T extends HasMetadata> T patch(String user, Kind<T> kind, String namespace, String name, Patch patch);
 
     /** Sets {@code spec.replicas} through the scale subresource. */
-    <T extends HasMetadata> T scale(String who, Kind<T> kind, String namespace, String name, int replicas);
+    <T extends HasMetadata> T scale(String user, Kind<T> kind, String namespace, String name, int replicas);
 
     /** Deletes an object, handling finalizers, grace period and propagation as a real API server does. */
-    <T extends HasMetadata> void delete(String who, Kind<T> kind, String namespace, String name, DeleteOptions options);
+    <T extends HasMetadata> void delete(
+            String user, Kind<T> kind, String namespace, String name, DeleteOptions options);
 
     /** Deletes an object with background propagation, unless it is already gone. */
-    default void deleteIfPresent(String who, Kind<?> kind, HasMetadata seen) {
-        String namespace = seen.getMetadata().getNamespace();
-        String name = seen.getMetadata().getName();
-        find(kind, namespace, name).ifPresent(live -> delete(who, kind, namespace, name, DeleteOptions.BACKGROUND));
+    default void deleteIfPresent(String user, Kind<?> kind, HasMetadata object) {
+        String namespace = object.getMetadata().getNamespace();
+        String name = object.getMetadata().getName();
+        find(kind, namespace, name).ifPresent(live -> delete(user, kind, namespace, name, DeleteOptions.BACKGROUND));
     }
 
     /** The eviction subresource, which checks disruption budgets first. */
-    void evict(String who, String namespace, String pod, DeleteOptions options);
+    void evict(String user, String namespace, String pod, DeleteOptions options);
 
     /** The shared informer of this kind, which lags behind the server by the cluster's configured delay. */
     <T extends HasMetadata> Informer<T> informer(Kind<T> kind);

@@ -34,7 +34,7 @@ public final class SimulatedClusterPort implements Cluster {
     /** The user and field manager of the clients that releases use. */
     public static final String WHO = "grey-release";
 
-    private final String who;
+    private final String user;
     private final ApiServer server;
     private final Scheduler time;
     private Supplier<Duration> oneWay;
@@ -45,8 +45,8 @@ public final class SimulatedClusterPort implements Cluster {
     }
 
     /** Creates a client for another user. */
-    public SimulatedClusterPort(String who, ApiServer server, Scheduler time, RandomGenerator random) {
-        this.who = who;
+    public SimulatedClusterPort(String user, ApiServer server, Scheduler time, RandomGenerator random) {
+        this.user = user;
         this.server = server;
         this.time = time;
         RandomGenerator own = new SplittableRandom(random.nextLong());
@@ -66,7 +66,7 @@ public final class SimulatedClusterPort implements Cluster {
     @Override
     public <T extends HasMetadata> CompletableFuture<T> get(Kind<T> kind, String namespace, String name) {
         return call(() -> {
-            server.authorize(who, "get", "", kind, namespace, name);
+            server.authorize(user, "get", "", kind, namespace, name);
             return server.get(kind, namespace, name);
         });
     }
@@ -75,7 +75,7 @@ public final class SimulatedClusterPort implements Cluster {
     public <T extends HasMetadata> CompletableFuture<Listing<T>> list(
             Kind<T> kind, String namespace, LabelSelector selector) {
         return call(() -> {
-            server.authorize(who, "list", "", kind, namespace, null);
+            server.authorize(user, "list", "", kind, namespace, null);
             return server.listing(kind, namespace, selector);
         });
     }
@@ -87,7 +87,7 @@ public final class SimulatedClusterPort implements Cluster {
         time.after(
                 oneWay.get(),
                 () -> connection.open(() -> {
-                    server.authorize(who, "watch", "", kind, namespace, null);
+                    server.authorize(user, "watch", "", kind, namespace, null);
                     return server.watch(kind, namespace, selector, resourceVersion, connection);
                 }));
         return connection;
@@ -96,9 +96,9 @@ public final class SimulatedClusterPort implements Cluster {
     @Override
     public <T extends HasMetadata> CompletableFuture<T> create(Kind<T> kind, T object, WriteOptions options) {
         return call(() -> {
-            server.authorize(who, "create", kind, object);
+            server.authorize(user, "create", kind, object);
             StrictRun.check(server.cluster(), kind, object, options);
-            return server.create(who, kind, object, options);
+            return server.create(user, kind, object, options);
         });
     }
 
@@ -106,13 +106,13 @@ public final class SimulatedClusterPort implements Cluster {
     public <T extends HasMetadata> CompletableFuture<T> update(Kind<T> kind, T seen, T wanted, WriteOptions options) {
         return call(() -> {
             try {
-                server.authorize(who, "patch", kind, wanted);
+                server.authorize(user, "patch", kind, wanted);
             } catch (KubeException e) {
                 // Fall back to update, as the real client does. See KubernetesCluster.update.
-                server.authorize(who, "update", kind, wanted);
+                server.authorize(user, "update", kind, wanted);
             }
             StrictRun.check(server.cluster(), kind, wanted, options);
-            return server.update(who, kind, wanted, options);
+            return server.update(user, kind, wanted, options);
         });
     }
 
@@ -120,8 +120,8 @@ public final class SimulatedClusterPort implements Cluster {
     public <T extends HasMetadata> CompletableFuture<T> patch(
             Kind<T> kind, String namespace, String name, Patch patch, WriteOptions options) {
         return call(() -> {
-            server.authorize(who, "patch", "", kind, namespace, name);
-            return server.patch(new ApiServer.Target<>(who, kind, namespace, name), patch, options);
+            server.authorize(user, "patch", "", kind, namespace, name);
+            return server.patch(new ApiServer.Target<>(user, kind, namespace, name), patch, options);
         });
     }
 
@@ -129,10 +129,10 @@ public final class SimulatedClusterPort implements Cluster {
     public <T extends HasMetadata> CompletableFuture<T> scale(
             Kind<T> kind, String namespace, String name, int replicas) {
         return call(() -> {
-            server.authorize(who, "patch", "scale", kind, namespace, name);
-            T scaled = server.scale(who, kind, namespace, name, replicas);
+            server.authorize(user, "patch", "scale", kind, namespace, name);
+            T scaled = server.scale(user, kind, namespace, name, replicas);
             // The scale subresource returns only the replica count, so returning the object needs "get".
-            server.authorize(who, "get", "", kind, namespace, name);
+            server.authorize(user, "get", "", kind, namespace, name);
             return scaled;
         });
     }
@@ -141,8 +141,8 @@ public final class SimulatedClusterPort implements Cluster {
     public <T extends HasMetadata> CompletableFuture<Void> delete(
             Kind<T> kind, String namespace, String name, DeleteOptions options) {
         return call(() -> {
-            server.authorize(who, "delete", "", kind, namespace, name);
-            server.delete(who, kind, namespace, name, options);
+            server.authorize(user, "delete", "", kind, namespace, name);
+            server.delete(user, kind, namespace, name, options);
             return null;
         });
     }
@@ -150,8 +150,8 @@ public final class SimulatedClusterPort implements Cluster {
     @Override
     public CompletableFuture<Void> evict(String namespace, String pod, DeleteOptions options) {
         return call(() -> {
-            server.authorize(who, "create", "eviction", Kind.POD, namespace, pod);
-            server.evict(who, namespace, pod, options);
+            server.authorize(user, "create", "eviction", Kind.POD, namespace, pod);
+            server.evict(user, namespace, pod, options);
             return null;
         });
     }
@@ -159,7 +159,7 @@ public final class SimulatedClusterPort implements Cluster {
     @Override
     public CompletableFuture<String> redirect(PodRequest request) {
         return call(() -> {
-            server.authorize(who, "get", "proxy", Kind.POD, request.namespace(), request.pod());
+            server.authorize(user, "get", "proxy", Kind.POD, request.namespace(), request.pod());
             return server.redirect(request);
         });
     }
@@ -167,8 +167,8 @@ public final class SimulatedClusterPort implements Cluster {
     @Override
     public CompletableFuture<PodCommand.Result> exec(PodCommand command) {
         return call(() -> {
-            server.authorize(who, "get", "exec", Kind.POD, command.namespace(), command.pod());
-            server.authorize(who, "create", "exec", Kind.POD, command.namespace(), command.pod());
+            server.authorize(user, "get", "exec", Kind.POD, command.namespace(), command.pod());
+            server.authorize(user, "create", "exec", Kind.POD, command.namespace(), command.pod());
             return server.exec(command);
         });
     }
@@ -179,7 +179,7 @@ public final class SimulatedClusterPort implements Cluster {
         time.after(
                 oneWay.get(),
                 () -> following.open(() -> {
-                    server.authorize(who, "get", "log", Kind.POD, source.namespace(), source.pod());
+                    server.authorize(user, "get", "log", Kind.POD, source.namespace(), source.pod());
                     Watch log = server.log(source, following);
                     following.opened();
                     return log;
@@ -188,21 +188,21 @@ public final class SimulatedClusterPort implements Cluster {
     }
 
     private <R> CompletableFuture<R> call(Supplier<R> action) {
-        CompletableFuture<R> answer = new CompletableFuture<>();
+        CompletableFuture<R> response = new CompletableFuture<>();
         time.after(oneWay.get(), () -> {
             try {
                 R result = action.get();
-                time.after(oneWay.get(), () -> answer.complete(result));
+                time.after(oneWay.get(), () -> response.complete(result));
             } catch (KubeException e) {
-                time.after(oneWay.get(), () -> answer.completeExceptionally(e));
+                time.after(oneWay.get(), () -> response.completeExceptionally(e));
             }
         });
-        return answer;
+        return response;
     }
 
     /** A connection that delivers messages in order and drops them once it is closed. */
     private abstract class Connected implements Watch {
-        private Watch served = () -> {};
+        private Watch serverWatch = () -> {};
         private Duration lastArrival = Duration.ZERO;
         private boolean closed;
 
@@ -213,7 +213,7 @@ public final class SimulatedClusterPort implements Cluster {
                 return;
             }
             try {
-                served = opening.get();
+                serverWatch = opening.get();
             } catch (KubeException e) {
                 refused(e);
             }
@@ -222,7 +222,7 @@ public final class SimulatedClusterPort implements Cluster {
         @Override
         public final void close() {
             closed = true;
-            served.close();
+            serverWatch.close();
         }
 
         final void send(Runnable message) {

@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
 public final class StrictDecoder {
 
     private static final Pattern QUANTITY = Pattern.compile("[+-]?[0-9.]+([eE][-+]?[0-9]+|[numkMGTPE]|[KMGTPE]i)?");
-    private static final String NO_QUANTITY =
+    private static final String INVALID_QUANTITY =
             "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'";
 
     /** Thrown if the JSON does not match the kind's schema. The message is the one that Kubernetes returns. */
@@ -51,8 +51,8 @@ public final class StrictDecoder {
     }
 
     /** A field path, which is formatted only when an error occurs. */
-    private record Place(Place above, String field, int index) {
-        static final Place TOP = new Place(null, "", -1);
+    private record Place(Place parent, String field, int index) {
+        static final Place ROOT = new Place(null, "", -1);
 
         Place at(String name) {
             return new Place(this, name, -1);
@@ -64,10 +64,10 @@ public final class StrictDecoder {
 
         /** Formats the path, such as {@code spec.containers[0].env}. Go's type errors omit the indexes. */
         String text(boolean positions) {
-            if (above == null) {
+            if (parent == null) {
                 return "";
             }
-            String start = above.text(positions);
+            String start = parent.text(positions);
             if (field == null) {
                 return positions ? start + "[" + index + "]" : start;
             }
@@ -85,7 +85,7 @@ public final class StrictDecoder {
      */
     public static <T> Decoded<T> read(Class<T> type, JsonNode json) {
         StrictDecoder decoder = new StrictDecoder();
-        decoder.check(PlainJson.MAPPER.constructType(type), json, Place.TOP, type);
+        decoder.check(PlainJson.MAPPER.constructType(type), json, Place.ROOT, type);
         try {
             return new Decoded<>(PlainJson.MAPPER.treeToValue(json, type), List.copyOf(decoder.unknown));
         } catch (JsonProcessingException e) {
@@ -94,9 +94,9 @@ public final class StrictDecoder {
     }
 
     /** The API server's error message for a body that cannot be decoded as this kind. */
-    public static String refusal(Kind<?> kind, String why) {
+    public static String refusal(Kind<?> kind, String reason) {
         return kind.kind() + " in version \"" + kind.version() + "\" cannot be handled as a " + kind.kind() + ": "
-                + why;
+                + reason;
     }
 
     /** The API server's strict-validation error for problems such as {@code unknown field "spec.replica"}. */
@@ -104,73 +104,75 @@ public final class StrictDecoder {
         return "strict decoding error: " + String.join(", ", problems);
     }
 
-    private void check(JavaType type, JsonNode value, Place place, Class<?> owner) {
+    private void check(JavaType type, JsonNode value, Place path, Class<?> owner) {
         Class<?> raw = type.getRawClass();
         if (value.isNull()) {
             return;
         }
         if (type.isCollectionLikeType()) {
-            require(value.isArray(), value, place, owner, "[]" + goName(type.getContentType()));
+            require(value.isArray(), value, path, owner, "[]" + goName(type.getContentType()));
             for (int i = 0; i < value.size(); i++) {
-                check(type.getContentType(), value.get(i), place.at(i), owner);
+                check(type.getContentType(), value.get(i), path.at(i), owner);
             }
         } else if (type.isMapLikeType()) {
-            require(value.isObject(), value, place, owner, "map[string]" + goName(type.getContentType()));
+            require(value.isObject(), value, path, owner, "map[string]" + goName(type.getContentType()));
             for (Map.Entry<String, JsonNode> entry : value.properties()) {
-                check(type.getContentType(), entry.getValue(), place.at(entry.getKey()), owner);
+                check(type.getContentType(), entry.getValue(), path.at(entry.getKey()), owner);
             }
         } else if (raw == GenericKubernetesResource.class) {
-            require(value.isObject(), value, place, owner, "map[string]interface {}");
+            require(value.isObject(), value, path, owner, "map[string]interface {}");
             if (value.has("metadata")) {
                 check(
                         PlainJson.MAPPER.constructType(ObjectMeta.class),
                         value.get("metadata"),
-                        place.at("metadata"),
+                        path.at("metadata"),
                         raw);
             }
             unknown.addAll(CustomResources.unknownFields(
                     value.path("apiVersion").asText(),
                     value.path("kind").asText(),
                     PlainJson.MAPPER.convertValue(value.get("spec"), Object.class)));
-        } else if (!scalar(raw, value, place, owner) && raw.getName().startsWith("io.fabric8.") && !raw.isInterface()) {
-            require(value.isObject(), value, place, owner, goName(type));
-            fields(raw, (ObjectNode) value, place);
+        } else if (!checkScalar(raw, value, path, owner)
+                && raw.getName().startsWith("io.fabric8.")
+                && !raw.isInterface()) {
+            require(value.isObject(), value, path, owner, goName(type));
+            fields(raw, (ObjectNode) value, path);
         }
     }
 
-    private void fields(Class<?> model, ObjectNode object, Place place) {
+    private void fields(Class<?> model, ObjectNode object, Place path) {
         Map<String, JavaType> known = ModelFields.of(model);
-        List<String> strangers = List.of();
+        List<String> unknownNames = List.of();
         for (Map.Entry<String, JsonNode> field : object.properties()) {
             JavaType type = known.get(field.getKey());
             if (type != null) {
-                check(type, field.getValue(), place.at(field.getKey()), model);
+                check(type, field.getValue(), path.at(field.getKey()), model);
             } else if (!NewerFields.has(model, field.getKey())) {
-                strangers = strangers.isEmpty() ? new ArrayList<>() : strangers;
-                strangers.add(field.getKey());
+                unknownNames = unknownNames.isEmpty() ? new ArrayList<>() : unknownNames;
+                unknownNames.add(field.getKey());
             }
         }
-        for (String each : strangers) {
-            unknown.add(place.at(each).text(true));
+        for (String each : unknownNames) {
+            unknown.add(path.at(each).text(true));
         }
-        object.remove(strangers);
+        object.remove(unknownNames);
     }
 
     /** Validates the value if the type is a scalar, and returns whether it is. */
-    private static boolean scalar(Class<?> raw, JsonNode value, Place place, Class<?> owner) {
+    private static boolean checkScalar(Class<?> raw, JsonNode value, Place path, Class<?> owner) {
         if (raw == String.class) {
-            require(value.isTextual(), value, place, owner, "string");
+            require(value.isTextual(), value, path, owner, "string");
         } else if (raw == Integer.class || raw == int.class) {
-            require(value.isIntegralNumber() && value.canConvertToInt(), value, place, owner, "int32");
+            require(value.isIntegralNumber() && value.canConvertToInt(), value, path, owner, "int32");
         } else if (raw == Long.class || raw == long.class) {
-            require(value.isIntegralNumber() && value.canConvertToLong(), value, place, owner, "int64");
+            require(value.isIntegralNumber() && value.canConvertToLong(), value, path, owner, "int64");
         } else if (raw == Boolean.class || raw == boolean.class) {
-            require(value.isBoolean(), value, place, owner, "bool");
+            require(value.isBoolean(), value, path, owner, "bool");
         } else if (raw == Double.class) {
-            require(value.isNumber(), value, place, owner, "float64");
+            require(value.isNumber(), value, path, owner, "float64");
         } else if (raw == ZonedDateTime.class) {
-            require(value.isTextual(), value, place, owner, "string");
-            if (!MicroTimes.fits(value.asText())) {
+            require(value.isTextual(), value, path, owner, "string");
+            if (!MicroTimes.isValid(value.asText())) {
                 throw new Misfit("parsing time " + value + " as \"" + MicroTimes.FORMAT + "\"");
             }
         } else if (raw == IntOrString.class) {
@@ -179,7 +181,7 @@ public final class StrictDecoder {
             }
         } else if (raw == Quantity.class) {
             if (!value.isValueNode() || !QUANTITY.matcher(value.asText()).matches()) {
-                throw new Misfit(NO_QUANTITY);
+                throw new Misfit(INVALID_QUANTITY);
             }
         } else {
             return false;
@@ -187,9 +189,9 @@ public final class StrictDecoder {
         return true;
     }
 
-    private static void require(boolean fits, JsonNode value, Place place, Class<?> owner, String wanted) {
+    private static void require(boolean fits, JsonNode value, Place path, Class<?> owner, String wanted) {
         if (!fits) {
-            String field = place.text(false);
+            String field = path.text(false);
             throw new Misfit("json: cannot unmarshal " + goKind(value) + " into Go "
                     + (field.isEmpty() ? "value" : "struct field " + owner.getSimpleName() + "." + field)
                     + " of type " + wanted);

@@ -17,14 +17,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 final class Watches {
 
     private final Scheduler time;
-    private final ChangeLog ledger;
+    private final ChangeLog changeLog;
     private final Map<Kind<?>, List<Open<?>>> open = new HashMap<>();
     private Duration bookmarkEvery = Duration.ofMinutes(1);
 
-    Watches(Scheduler time, ChangeLog ledger) {
+    Watches(Scheduler time, ChangeLog changeLog) {
         this.time = time;
-        this.ledger = ledger;
-        ledger.observe(this::stored);
+        this.changeLog = changeLog;
+        changeLog.observe(this::stored);
     }
 
     /** Sets the bookmark interval. Zero disables bookmarks. */
@@ -41,10 +41,10 @@ final class Watches {
             WatchListener<T> listener) {
         Open<T> watch = new Open<>(kind, kind.namespaced() ? namespace : null, selector, listener);
         listener.opened();
-        missed.forEach(watch::tell);
+        missed.forEach(watch::deliver);
         // Copy-on-write, because a listener may close a watch during delivery.
         open.computeIfAbsent(kind, k -> new CopyOnWriteArrayList<>()).add(watch);
-        watch.remind();
+        watch.scheduleBookmark();
         return watch;
     }
 
@@ -79,14 +79,14 @@ final class Watches {
 
         private void stored(StoredChange<?> change) {
             @SuppressWarnings("unchecked")
-            StoredChange<T> mine = (StoredChange<T>) change;
-            tell(mine);
+            StoredChange<T> typed = (StoredChange<T>) change;
+            deliver(typed);
         }
 
         /**
          * An object that starts or stops matching the selector is reported as ADDED or DELETED, as on a real server.
          */
-        private void tell(StoredChange<T> change) {
+        private void deliver(StoredChange<T> change) {
             boolean before = matches(change.before());
             boolean after = matches(change.after());
             if (after) {
@@ -104,11 +104,11 @@ final class Watches {
                     && Selector.matches(selector, object.getMetadata().getLabels());
         }
 
-        private void remind() {
+        private void scheduleBookmark() {
             if (!bookmarkEvery.isZero()) {
                 bookmark = time.after(bookmarkEvery, () -> {
-                    listener.bookmark(Long.toString(ledger.version()));
-                    remind();
+                    listener.bookmark(Long.toString(changeLog.version()));
+                    scheduleBookmark();
                 });
             }
         }

@@ -21,7 +21,7 @@ public abstract class Controller {
     }
 
     /** Discards all in-memory state, to simulate a process restart. */
-    public void forget() {
+    public void reset() {
         queue.clear();
     }
 }

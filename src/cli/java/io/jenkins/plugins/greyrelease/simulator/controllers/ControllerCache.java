@@ -42,7 +42,7 @@ public final class ControllerCache<T extends HasMetadata> {
 
     public ControllerCache(Informer<T> informer) {
         this.informer = informer;
-        informer.onChange(this::seen);
+        informer.onChange(this::onInformerChange);
         informer.list(null).forEach(this::put);
     }
 
@@ -147,7 +147,7 @@ public final class ControllerCache<T extends HasMetadata> {
         return wanted.stream().map(all::get).toList();
     }
 
-    private void seen(T before, T after) {
+    private void onInformerChange(T before, T after) {
         if (stalled) {
             missed.add(new Event<>(before, after));
         } else {

@@ -19,13 +19,13 @@ import java.util.List;
  */
 public final class ControllerRefs<O extends HasMetadata, T extends HasMetadata> {
     private final SimulatedApi api;
-    private final String who;
+    private final String manager;
     private final Kind<O> ownerKind;
     private final Kind<T> kind;
 
-    public ControllerRefs(SimulatedApi api, String who, Kind<O> ownerKind, Kind<T> kind) {
+    public ControllerRefs(SimulatedApi api, String manager, Kind<O> ownerKind, Kind<T> kind) {
         this.api = api;
-        this.who = who;
+        this.manager = manager;
         this.ownerKind = ownerKind;
         this.kind = kind;
     }
@@ -59,8 +59,8 @@ public final class ControllerRefs<O extends HasMetadata, T extends HasMetadata> 
     private final class Attempt {
         private final O owner;
         private final LabelSelector selector;
-        private boolean looked;
-        private KubeException refusal;
+        private boolean ownerChecked;
+        private KubeException ownerError;
 
         Attempt(O owner, LabelSelector selector) {
             this.owner = owner;
@@ -70,15 +70,15 @@ public final class ControllerRefs<O extends HasMetadata, T extends HasMetadata> 
         boolean claims(T object) {
             OwnerReference ref = OwnerReferences.controllerOf(object);
             boolean matches = Selector.matches(selector, object.getMetadata().getLabels());
-            boolean dying = owner.getMetadata().getDeletionTimestamp() != null;
+            boolean isTerminating = owner.getMetadata().getDeletionTimestamp() != null;
             if (ref != null) {
                 String uid = owner.getMetadata().getUid();
-                if (ref.getUid().equals(uid) && !matches && !dying) {
-                    OwnerReferences.release(api, who, kind, object, uid);
+                if (ref.getUid().equals(uid) && !matches && !isTerminating) {
+                    OwnerReferences.release(api, manager, kind, object, uid);
                 }
                 return ref.getUid().equals(uid) && matches;
             }
-            if (dying || !matches || object.getMetadata().getDeletionTimestamp() != null) {
+            if (isTerminating || !matches || object.getMetadata().getDeletionTimestamp() != null) {
                 return false;
             }
             return adopted(object);
@@ -87,7 +87,7 @@ public final class ControllerRefs<O extends HasMetadata, T extends HasMetadata> 
         private boolean adopted(T object) {
             requireOwnerAlive();
             try {
-                OwnerReferences.adopt(api, who, kind, object, OwnerReferences.reference(ownerKind, owner));
+                OwnerReferences.adopt(api, manager, kind, object, OwnerReferences.reference(ownerKind, owner));
                 return true;
             } catch (KubeException e) {
                 if (e.reason() == KubeException.Reason.NOT_FOUND) {
@@ -98,18 +98,18 @@ public final class ControllerRefs<O extends HasMetadata, T extends HasMetadata> 
         }
 
         private void requireOwnerAlive() {
-            if (!looked) {
-                looked = true;
-                refusal = lookAtOwner();
+            if (!ownerChecked) {
+                ownerChecked = true;
+                ownerError = checkOwner();
             }
-            if (refusal != null) {
-                throw refusal;
+            if (ownerError != null) {
+                throw ownerError;
             }
         }
 
-        private KubeException lookAtOwner() {
+        private KubeException checkOwner() {
             String name = owner.getMetadata().getName();
-            String doing = "adopt " + kind.plural() + " for " + ownerKind.named(name);
+            String operation = "adopt " + kind.plural() + " for " + ownerKind.named(name);
             O live;
             try {
                 live = api.get(ownerKind, owner.getMetadata().getNamespace(), name);
@@ -118,11 +118,11 @@ public final class ControllerRefs<O extends HasMetadata, T extends HasMetadata> 
             }
             if (!live.getMetadata().getUid().equals(owner.getMetadata().getUid())) {
                 return new KubeException(
-                        api.cluster(), doing, KubeException.Reason.CONFLICT, 409, "another one has the name now");
+                        api.cluster(), operation, KubeException.Reason.CONFLICT, 409, "another one has the name now");
             }
             if (live.getMetadata().getDeletionTimestamp() != null) {
                 return new KubeException(
-                        api.cluster(), doing, KubeException.Reason.CONFLICT, 409, "it has just been deleted");
+                        api.cluster(), operation, KubeException.Reason.CONFLICT, 409, "it has just been deleted");
             }
             return null;
         }

@@ -36,13 +36,13 @@ public final class DisruptionController extends Controller {
         this.counter = new DisruptionCounter(context);
         budgets.onChange(this::budgetChanged);
         context.pods().onChange((before, after) -> {
-            wake(before);
-            wake(after);
+            enqueueBudgets(before);
+            enqueueBudgets(after);
         });
     }
 
     @Override
-    public void forget() {
+    public void reset() {
         queue.clear();
         selecting.clear();
     }
@@ -73,7 +73,7 @@ public final class DisruptionController extends Controller {
         return namespace + "/" + label.getKey() + "=" + label.getValue();
     }
 
-    private void wake(Pod pod) {
+    private void enqueueBudgets(Pod pod) {
         if (pod == null) {
             return;
         }

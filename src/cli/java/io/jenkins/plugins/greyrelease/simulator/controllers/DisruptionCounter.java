@@ -73,10 +73,10 @@ final class DisruptionCounter {
     }
 
     private Map<String, String> disrupted(PodDisruptionBudget pdb, Collection<Pod> pods) {
-        Map<String, String> still = new TreeMap<>();
+        Map<String, String> pending = new TreeMap<>();
         Map<String, String> known = DisruptionStatus.of(pdb).getDisruptedPods();
         if (known == null) {
-            return still;
+            return pending;
         }
         for (Pod pod : pods) {
             String since = known.get(pod.getMetadata().getName());
@@ -85,10 +85,10 @@ final class DisruptionCounter {
                     && !ApiTimes.parse(since)
                             .plus(DELETION_TIMEOUT)
                             .isBefore(context.time().now())) {
-                still.put(pod.getMetadata().getName(), since);
+                pending.put(pod.getMetadata().getName(), since);
             }
         }
-        return still;
+        return pending;
     }
 
     /** The sum of the replicas of the pods' controllers. Pods without a controller are ignored. */

@@ -33,7 +33,7 @@ public final class DisruptionEvictions implements EvictionPolicy {
     @Override
     public void admit(SimulatedApi api, Pod pod) {
         if (pod.getMetadata().getDeletionTimestamp() != null
-                || PodQueries.isOver(pod)
+                || PodQueries.isTerminated(pod)
                 || "Pending".equals(PodQueries.phase(pod))) {
             return;
         }
@@ -100,9 +100,9 @@ public final class DisruptionEvictions implements EvictionPolicy {
     }
 
     private static KubeException refused(
-            SimulatedApi api, Pod pod, Reason reason, int status, String answer, Duration retryAfter) {
-        String doing = "evict " + Kind.POD.named(pod.getMetadata().getName()) + " in "
+            SimulatedApi api, Pod pod, Reason reason, int status, String message, Duration retryAfter) {
+        String operation = "evict " + Kind.POD.named(pod.getMetadata().getName()) + " in "
                 + pod.getMetadata().getNamespace();
-        return new KubeException(api.cluster(), doing, reason, status, answer, retryAfter);
+        return new KubeException(api.cluster(), operation, reason, status, message, retryAfter);
     }
 }

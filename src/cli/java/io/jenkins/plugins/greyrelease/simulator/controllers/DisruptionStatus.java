@@ -60,7 +60,7 @@ final class DisruptionStatus {
     }
 
     /** Returns the budget with a SyncFailed status, which allows no disruptions. */
-    static Optional<PodDisruptionBudget> failed(PodDisruptionBudget pdb, String why, String now) {
+    static Optional<PodDisruptionBudget> failed(PodDisruptionBudget pdb, String message, String now) {
         PodDisruptionBudgetStatus status = new PodDisruptionBudgetStatusBuilder(of(pdb))
                 .withDisruptionsAllowed(0)
                 .withCurrentHealthy(number(of(pdb).getCurrentHealthy()))
@@ -68,7 +68,7 @@ final class DisruptionStatus {
                 .withExpectedPods(number(of(pdb).getExpectedPods()))
                 .withConditions(replaced(
                         pdb,
-                        new ConditionBuilder(condition(pdb, false, "SyncFailed", why, now))
+                        new ConditionBuilder(condition(pdb, false, "SyncFailed", message, now))
                                 .withObservedGeneration(of(pdb).getObservedGeneration())
                                 .build()))
                 .build();
@@ -98,8 +98,9 @@ final class DisruptionStatus {
      * The condition refers to the generation that was counted. After a failed count, the caller keeps the previous
      * generation.
      */
-    private static Condition condition(PodDisruptionBudget pdb, boolean yes, String reason, String why, String now) {
-        String status = yes ? "True" : "False";
+    private static Condition condition(
+            PodDisruptionBudget pdb, boolean allowed, String reason, String message, String now) {
+        String status = allowed ? "True" : "False";
         String since = of(pdb).getConditions().stream()
                 .filter(each -> ALLOWED.equals(each.getType()) && status.equals(each.getStatus()))
                 .map(Condition::getLastTransitionTime)
@@ -109,7 +110,7 @@ final class DisruptionStatus {
                 .withType(ALLOWED)
                 .withStatus(status)
                 .withReason(reason)
-                .withMessage(why)
+                .withMessage(message)
                 .withLastTransitionTime(since)
                 .withObservedGeneration(pdb.getMetadata().getGeneration())
                 .build();

@@ -25,14 +25,14 @@ import java.util.TreeMap;
 final class EndpointSlices {
     static final String SERVICE = "kubernetes.io/service-name";
     static final String MANAGED_BY = "endpointslice.kubernetes.io/managed-by";
-    static final int MOST = 100;
+    static final int MAX_ENDPOINTS = 100;
 
     private EndpointSlices() {}
 
     /** Whether a pod update leaves the pod's endpoint unchanged. */
     static boolean isSame(Pod before, Pod after) {
         return PodQueries.isReady(before) == PodQueries.isReady(after)
-                && PodQueries.isOver(before) == PodQueries.isOver(after)
+                && PodQueries.isTerminated(before) == PodQueries.isTerminated(after)
                 && (before.getMetadata().getDeletionTimestamp() == null)
                         == (after.getMetadata().getDeletionTimestamp() == null)
                 && Objects.equals(address(before), address(after))
@@ -47,27 +47,27 @@ final class EndpointSlices {
      * @param present the Service's current slices
      */
     static List<EndpointSlice> of(Service service, List<Pod> pods, List<EndpointSlice> present) {
-        Map<String, Endpoint> wanted = new TreeMap<>();
-        boolean early = Boolean.TRUE.equals(service.getSpec().getPublishNotReadyAddresses());
-        pods.forEach(pod -> wanted.put(pod.getMetadata().getUid(), endpoint(pod, early)));
+        Map<String, Endpoint> desired = new TreeMap<>();
+        boolean publishNotReady = Boolean.TRUE.equals(service.getSpec().getPublishNotReadyAddresses());
+        pods.forEach(pod -> desired.put(pod.getMetadata().getUid(), endpoint(pod, publishNotReady)));
         List<EndpointPort> ports = ports(service, pods);
         List<List<Endpoint>> contents = new ArrayList<>();
         for (EndpointSlice each : present) {
             List<Endpoint> kept = new ArrayList<>();
             for (Endpoint endpoint : each.getEndpoints() == null ? List.<Endpoint>of() : each.getEndpoints()) {
-                Endpoint newer = wanted.remove(endpoint.getTargetRef().getUid());
+                Endpoint newer = desired.remove(endpoint.getTargetRef().getUid());
                 if (newer != null) {
                     kept.add(newer);
                 }
             }
             contents.add(kept);
         }
-        fill(contents, new ArrayList<>(wanted.values()));
+        fill(contents, new ArrayList<>(desired.values()));
         List<EndpointSlice> result = new ArrayList<>();
         for (int i = 0; i < contents.size(); i++) {
             boolean last = result.isEmpty() && i == contents.size() - 1;
             if (!contents.get(i).isEmpty() || last) {
-                EndpointSlice base = i < present.size() ? present.get(i) : fresh(service);
+                EndpointSlice base = i < present.size() ? present.get(i) : newSlice(service);
                 result.add(new EndpointSlice(
                         base.getAddressType(),
                         base.getApiVersion(),
@@ -82,18 +82,18 @@ final class EndpointSlices {
 
     private static void fill(List<List<Endpoint>> contents, List<Endpoint> added) {
         for (List<Endpoint> each : contents) {
-            while (each.size() < MOST && !added.isEmpty()) {
+            while (each.size() < MAX_ENDPOINTS && !added.isEmpty()) {
                 each.add(added.remove(0));
             }
         }
         while (!added.isEmpty() || contents.isEmpty()) {
-            List<Endpoint> some = new ArrayList<>(added.subList(0, Math.min(MOST, added.size())));
-            added.subList(0, some.size()).clear();
-            contents.add(some);
+            List<Endpoint> chunk = new ArrayList<>(added.subList(0, Math.min(MAX_ENDPOINTS, added.size())));
+            added.subList(0, chunk.size()).clear();
+            contents.add(chunk);
         }
     }
 
-    private static EndpointSlice fresh(Service service) {
+    private static EndpointSlice newSlice(Service service) {
         String name = service.getMetadata().getName();
         return new EndpointSliceBuilder()
                 .withNewMetadata()
@@ -108,14 +108,14 @@ final class EndpointSlices {
     }
 
     /** "Ready" means ready and not terminating. "Serving" means ready, even if terminating. */
-    private static Endpoint endpoint(Pod pod, boolean early) {
+    private static Endpoint endpoint(Pod pod, boolean publishNotReady) {
         boolean ready = PodQueries.isReady(pod);
         boolean terminating = pod.getMetadata().getDeletionTimestamp() != null;
         return new EndpointBuilder()
                 .withAddresses(address(pod))
                 .withNodeName(PodQueries.node(pod))
                 .withNewConditions()
-                .withReady(early || ready && !terminating)
+                .withReady(publishNotReady || ready && !terminating)
                 .withServing(ready)
                 .withTerminating(terminating)
                 .endConditions()

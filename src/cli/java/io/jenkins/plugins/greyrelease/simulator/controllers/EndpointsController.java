@@ -39,7 +39,7 @@ public final class EndpointsController extends Controller {
     }
 
     @Override
-    public void forget() {
+    public void reset() {
         queue.clear();
         selecting.clear();
         slices.clear();
@@ -118,7 +118,7 @@ public final class EndpointsController extends Controller {
         String namespace = service.getMetadata().getNamespace();
         List<Pod> pods = new ArrayList<>(
                 context.pods().labelled(namespace, service.getSpec().getSelector()));
-        pods.removeIf(each -> PodQueries.isOver(each)
+        pods.removeIf(each -> PodQueries.isTerminated(each)
                 || each.getStatus() == null
                 || each.getStatus().getPodIP() == null);
         Map<String, EndpointSlice> present = present(service);
@@ -146,10 +146,10 @@ public final class EndpointsController extends Controller {
     }
 
     /** Creates, updates and deletes slices to match the desired ones, and returns the resulting slice names. */
-    private Set<String> write(Map<String, EndpointSlice> present, List<EndpointSlice> wanted) {
+    private Set<String> write(Map<String, EndpointSlice> present, List<EndpointSlice> desired) {
         Set<String> names = new TreeSet<>();
         Map<String, EndpointSlice> superfluous = new TreeMap<>(present);
-        for (EndpointSlice each : wanted) {
+        for (EndpointSlice each : desired) {
             String name = each.getMetadata().getName();
             if (name == null) {
                 names.add(context.api()

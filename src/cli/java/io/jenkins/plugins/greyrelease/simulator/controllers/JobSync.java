@@ -29,11 +29,11 @@ final class JobSync {
     private final String name;
     private Job job;
 
-    JobSync(ControllerContext context, WorkQueue queue, Job seen) {
+    JobSync(ControllerContext context, WorkQueue queue, Job cached) {
         this.context = context;
         this.queue = queue;
-        this.namespace = seen.getMetadata().getNamespace();
-        this.name = seen.getMetadata().getName();
+        this.namespace = cached.getMetadata().getNamespace();
+        this.name = cached.getMetadata().getName();
     }
 
     void run() {
@@ -42,7 +42,7 @@ final class JobSync {
             return;
         }
         if (isFinished()) {
-            afterwards();
+            deleteAfterTtl();
         } else if (Boolean.TRUE.equals(job.getSpec().getSuspend())) {
             if (!has("Suspended")) {
                 write(status("Suspended", "JobSuspended", "Job suspended").build());
@@ -53,11 +53,11 @@ final class JobSync {
                     .withActive(0)
                     .build());
         } else {
-            drive();
+            reconcilePods();
         }
     }
 
-    private void drive() {
+    private void reconcilePods() {
         List<Pod> pods = context.api().list(Kind.POD, namespace, null).stream()
                 .filter(each -> OwnerReferences.isControlledBy(each, job))
                 .toList();
@@ -69,7 +69,7 @@ final class JobSync {
                     .withSucceeded(1)
                     .withCompletionTime(context.now())
                     .build());
-        } else if (tooLate()) {
+        } else if (isPastDeadline()) {
             pods.stream().filter(PodQueries::isActive).forEach(pod -> context.api()
                     .deleteIfPresent(JobController.WHO, Kind.POD, pod));
             write(status("Failed", "DeadlineExceeded", "Job was active longer than specified deadline")
@@ -84,7 +84,7 @@ final class JobSync {
         }
     }
 
-    private boolean tooLate() {
+    private boolean isPastDeadline() {
         Long deadline = job.getSpec().getActiveDeadlineSeconds();
         if (deadline == null) {
             return false;
@@ -120,7 +120,7 @@ final class JobSync {
         try {
             context.api().create(JobController.WHO, Kind.POD, pod);
         } catch (KubeException refused) {
-            tell("FailedCreate", "Error creating: " + refused.answer());
+            recordEvent("FailedCreate", "Error creating: " + refused.answer());
             throw refused;
         }
         JobStatus now = status().edit().withActive(1).build();
@@ -128,7 +128,7 @@ final class JobSync {
     }
 
     /** Records an Event. Events with the same reason are aggregated with a count. */
-    private void tell(String reason, String message) {
+    private void recordEvent(String reason, String message) {
         String named = name + "." + reason.toLowerCase(java.util.Locale.ROOT);
         Optional<Event> before = context.api().find(Kind.EVENT, namespace, named);
         Event event = new EventBuilder()
@@ -157,15 +157,15 @@ final class JobSync {
     }
 
     /** Deletes the Job once {@code ttlSecondsAfterFinished} has elapsed. */
-    private void afterwards() {
-        Integer after = job.getSpec().getTtlSecondsAfterFinished();
-        if (after == null) {
+    private void deleteAfterTtl() {
+        Integer ttlSeconds = job.getSpec().getTtlSecondsAfterFinished();
+        if (ttlSeconds == null) {
             return;
         }
-        Instant over = ApiTimes.parse(status().getConditions()
+        Instant finishedAt = ApiTimes.parse(status().getConditions()
                 .get(status().getConditions().size() - 1)
                 .getLastTransitionTime());
-        Duration left = Duration.between(context.time().now(), over.plusSeconds(after));
+        Duration left = Duration.between(context.time().now(), finishedAt.plusSeconds(ttlSeconds));
         if (left.isNegative() || left.isZero()) {
             context.api().deleteIfPresent(JobController.WHO, Kind.JOB, job);
         } else {

@@ -54,16 +54,16 @@ public final class OwnerReferences {
      *     controller
      */
     static <T extends HasMetadata> void adopt(
-            SimulatedApi api, String who, Kind<T> kind, T seen, OwnerReference reference) {
+            SimulatedApi api, String manager, Kind<T> kind, T cached, OwnerReference reference) {
         T live = api.get(
-                kind, seen.getMetadata().getNamespace(), seen.getMetadata().getName());
-        String doing = "adopt " + kind.named(seen.getMetadata().getName());
-        requireSame(api, doing, seen, live);
+                kind, cached.getMetadata().getNamespace(), cached.getMetadata().getName());
+        String operation = "adopt " + kind.named(cached.getMetadata().getName());
+        requireSame(api, operation, cached, live);
         OwnerReference other = controllerOf(live);
         if (other != null && !other.getUid().equals(reference.getUid())) {
             throw new KubeException(
                     api.cluster(),
-                    doing,
+                    operation,
                     KubeException.Reason.INVALID,
                     422,
                     "metadata.ownerReferences: only one reference can have controller set to true, found "
@@ -71,16 +71,18 @@ public final class OwnerReferences {
         }
         List<OwnerReference> owners = without(live, reference.getUid());
         owners.add(reference);
-        api.update(who, kind, withOwners(live, owners));
+        api.update(manager, kind, withOwners(live, owners));
     }
 
     /** Removes the owner reference to {@code uid}. Does nothing if the object was deleted or replaced. */
-    static <T extends HasMetadata> void release(SimulatedApi api, String who, Kind<T> kind, T seen, String uid) {
+    static <T extends HasMetadata> void release(SimulatedApi api, String manager, Kind<T> kind, T cached, String uid) {
         try {
             T live = api.get(
-                    kind, seen.getMetadata().getNamespace(), seen.getMetadata().getName());
-            if (live.getMetadata().getUid().equals(seen.getMetadata().getUid())) {
-                api.update(who, kind, withOwners(live, without(live, uid)));
+                    kind,
+                    cached.getMetadata().getNamespace(),
+                    cached.getMetadata().getName());
+            if (live.getMetadata().getUid().equals(cached.getMetadata().getUid())) {
+                api.update(manager, kind, withOwners(live, without(live, uid)));
             }
         } catch (KubeException refused) {
             if (refused.reason() != KubeException.Reason.NOT_FOUND
@@ -90,15 +92,15 @@ public final class OwnerReferences {
         }
     }
 
-    private static void requireSame(SimulatedApi api, String doing, HasMetadata seen, HasMetadata live) {
-        if (!live.getMetadata().getUid().equals(seen.getMetadata().getUid())) {
+    private static void requireSame(SimulatedApi api, String operation, HasMetadata cached, HasMetadata live) {
+        if (!live.getMetadata().getUid().equals(cached.getMetadata().getUid())) {
             throw new KubeException(
                     api.cluster(),
-                    doing,
+                    operation,
                     KubeException.Reason.CONFLICT,
                     409,
                     "the UID is " + live.getMetadata().getUid() + " now, was "
-                            + seen.getMetadata().getUid());
+                            + cached.getMetadata().getUid());
         }
     }
 

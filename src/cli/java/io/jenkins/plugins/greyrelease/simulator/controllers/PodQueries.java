@@ -15,10 +15,10 @@ public final class PodQueries {
 
     /** Whether the pod is neither terminated nor terminating. */
     public static boolean isActive(Pod pod) {
-        return pod.getMetadata().getDeletionTimestamp() == null && !isOver(pod);
+        return pod.getMetadata().getDeletionTimestamp() == null && !isTerminated(pod);
     }
 
-    public static boolean isOver(Pod pod) {
+    public static boolean isTerminated(Pod pod) {
         String phase = phase(pod);
         return "Succeeded".equals(phase) || "Failed".equals(phase);
     }
@@ -78,13 +78,13 @@ public final class PodQueries {
     }
 
     public static int restarts(Pod pod) {
-        int most = 0;
+        int max = 0;
         if (pod.getStatus() != null) {
             for (ContainerStatus each : pod.getStatus().getContainerStatuses()) {
-                most = Math.max(most, each.getRestartCount() == null ? 0 : each.getRestartCount());
+                max = Math.max(max, each.getRestartCount() == null ? 0 : each.getRestartCount());
             }
         }
-        return most;
+        return max;
     }
 
     public static PodCondition condition(Pod pod, String type) {

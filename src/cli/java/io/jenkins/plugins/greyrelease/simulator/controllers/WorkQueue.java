@@ -18,8 +18,8 @@ import java.util.function.Supplier;
  * <p>Threads: the simulation thread only.
  */
 public final class WorkQueue {
-    private static final Duration FIRST_RETRY = Duration.ofMillis(5);
-    private static final Duration LAST_RETRY = Duration.ofSeconds(1000);
+    private static final Duration INITIAL_RETRY_DELAY = Duration.ofMillis(5);
+    private static final Duration MAX_RETRY_DELAY = Duration.ofSeconds(1000);
 
     private final Scheduler time;
     private final Consumer<String> sync;
@@ -59,9 +59,9 @@ public final class WorkQueue {
             return;
         }
         wakeUps.put(key, at);
-        int born = generation;
+        int scheduledGeneration = generation;
         time.after(wait, () -> {
-            if (born == generation && at.equals(wakeUps.get(key))) {
+            if (scheduledGeneration == generation && at.equals(wakeUps.get(key))) {
                 wakeUps.remove(key);
                 add(key);
             }
@@ -70,10 +70,10 @@ public final class WorkQueue {
 
     public void addRateLimited(String key) {
         int failed = failures.merge(key, 1, Integer::sum);
-        Duration wait = failed > 18 ? LAST_RETRY : FIRST_RETRY.multipliedBy(1L << (failed - 1));
-        int born = generation;
-        time.after(wait.compareTo(LAST_RETRY) > 0 ? LAST_RETRY : wait, () -> {
-            if (born == generation) {
+        Duration wait = failed > 18 ? MAX_RETRY_DELAY : INITIAL_RETRY_DELAY.multipliedBy(1L << (failed - 1));
+        int scheduledGeneration = generation;
+        time.after(wait.compareTo(MAX_RETRY_DELAY) > 0 ? MAX_RETRY_DELAY : wait, () -> {
+            if (scheduledGeneration == generation) {
                 add(key);
             }
         });
@@ -83,12 +83,12 @@ public final class WorkQueue {
         delay = newDelay;
     }
 
-    /** Pauses processing until {@link #go}. Keys can still be added. */
+    /** Pauses processing until {@link #resume}. Keys can still be added. */
     public void stop() {
         stopped = true;
     }
 
-    public void go() {
+    public void resume() {
         stopped = false;
         new ArrayList<>(waiting).forEach(this::schedule);
     }
@@ -102,9 +102,9 @@ public final class WorkQueue {
     }
 
     private void schedule(String key) {
-        int born = generation;
+        int scheduledGeneration = generation;
         time.after(delay.get(), () -> {
-            if (born == generation && !stopped && waiting.remove(key)) {
+            if (scheduledGeneration == generation && !stopped && waiting.remove(key)) {
                 handle(key);
             }
         });
@@ -114,7 +114,7 @@ public final class WorkQueue {
         try {
             sync.accept(key);
             failures.remove(key);
-        } catch (KubeException passing) {
+        } catch (KubeException e) {
             if (failures.getOrDefault(key, 0) < maxRetries) {
                 addRateLimited(key);
             } else {

@@ -45,9 +45,9 @@ public final class ControllerProcess {
     private record Death(Predicate<PortCall> counted, int number, Moment moment) {}
 
     private final List<PortCall> calls = Collections.synchronizedList(new ArrayList<>());
-    private final Consumer<PortCall> heard;
+    private final Consumer<PortCall> onCall;
     private final AtomicInteger watches = new AtomicInteger();
-    private final List<Runnable> mourners = new CopyOnWriteArrayList<>();
+    private final List<Runnable> deathListeners = new CopyOnWriteArrayList<>();
     private Death planned;
     private Supplier<? extends CompletableFuture<?>> unsent;
     private int counted;
@@ -55,16 +55,16 @@ public final class ControllerProcess {
 
     /** Creates a process that records all its calls. */
     public ControllerProcess() {
-        heard = calls::add;
+        onCall = calls::add;
     }
 
     /**
      * Creates a long-lived process that does not record its calls.
      *
-     * @param heard receives each call
+     * @param onCall receives each call
      */
-    public ControllerProcess(Consumer<PortCall> heard) {
-        this.heard = heard;
+    public ControllerProcess(Consumer<PortCall> onCall) {
+        this.onCall = onCall;
     }
 
     /**
@@ -82,7 +82,7 @@ public final class ControllerProcess {
     public void die() {
         if (!dead) {
             dead = true;
-            List.copyOf(mourners).forEach(Runnable::run);
+            List.copyOf(deathListeners).forEach(Runnable::run);
         }
     }
 
@@ -100,8 +100,8 @@ public final class ControllerProcess {
     }
 
     /** Registers a callback that runs synchronously when the process dies. */
-    public void onDeath(Runnable mourner) {
-        mourners.add(mourner);
+    public void onDeath(Runnable listener) {
+        deathListeners.add(listener);
     }
 
     /** The number of open watches and log streams. */
@@ -137,7 +137,7 @@ public final class ControllerProcess {
 
     /** Records the call, and returns whether the process is scheduled to die at it. */
     private boolean lastCall(PortCall call) {
-        heard.accept(call);
+        onCall.accept(call);
         return planned != null && planned.counted().test(call) && ++counted == planned.number();
     }
 
@@ -148,16 +148,16 @@ public final class ControllerProcess {
         }
 
         @Override
-        <R> CompletableFuture<R> pass(PortCall call, Supplier<CompletableFuture<R>> send) {
-            CompletableFuture<R> answer = new CompletableFuture<>();
+        <R> CompletableFuture<R> intercept(PortCall call, Supplier<CompletableFuture<R>> send) {
+            CompletableFuture<R> response = new CompletableFuture<>();
             if (dead) {
-                return answer;
+                return response;
             }
             boolean last = lastCall(call);
             if (last && planned.moment() == Moment.BEFORE) {
                 unsent = send;
                 die();
-                return answer;
+                return response;
             }
             send.get().whenComplete((result, failure) -> {
                 if (last) {
@@ -167,12 +167,12 @@ public final class ControllerProcess {
                     return;
                 }
                 if (failure == null) {
-                    answer.complete(result);
+                    response.complete(result);
                 } else {
-                    answer.completeExceptionally(failure);
+                    response.completeExceptionally(failure);
                 }
             });
-            return answer;
+            return response;
         }
 
         @Override
@@ -203,10 +203,10 @@ public final class ControllerProcess {
             }
             Watch watch = opening.get();
             Runnable close = watch::close;
-            mourners.add(close);
+            deathListeners.add(close);
             watches.incrementAndGet();
             return () -> {
-                if (mourners.remove(close)) {
+                if (deathListeners.remove(close)) {
                     watches.decrementAndGet();
                 }
                 watch.close();

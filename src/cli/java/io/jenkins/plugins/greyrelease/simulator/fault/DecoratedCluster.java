@@ -24,7 +24,7 @@ abstract class DecoratedCluster implements Cluster {
     }
 
     /** Intercepts a call, and may or may not forward it. */
-    abstract <R> CompletableFuture<R> pass(PortCall call, Supplier<CompletableFuture<R>> send);
+    abstract <R> CompletableFuture<R> intercept(PortCall call, Supplier<CompletableFuture<R>> send);
 
     final Cluster inner() {
         return inner;
@@ -41,58 +41,58 @@ abstract class DecoratedCluster implements Cluster {
 
     @Override
     public final <T extends HasMetadata> CompletableFuture<T> get(Kind<T> kind, String namespace, String name) {
-        return pass(call("get", kind, namespace, name), () -> inner.get(kind, namespace, name));
+        return intercept(call("get", kind, namespace, name), () -> inner.get(kind, namespace, name));
     }
 
     @Override
     public final <T extends HasMetadata> CompletableFuture<Listing<T>> list(
             Kind<T> kind, String namespace, LabelSelector selector) {
-        return pass(call("list", kind, namespace, null), () -> inner.list(kind, namespace, selector));
+        return intercept(call("list", kind, namespace, null), () -> inner.list(kind, namespace, selector));
     }
 
     @Override
     public final <T extends HasMetadata> CompletableFuture<T> create(Kind<T> kind, T object, WriteOptions options) {
-        return pass(write("create", kind, object, options), () -> inner.create(kind, object, options));
+        return intercept(write("create", kind, object, options), () -> inner.create(kind, object, options));
     }
 
     @Override
     public final <T extends HasMetadata> CompletableFuture<T> update(
-            Kind<T> kind, T seen, T wanted, WriteOptions options) {
-        return pass(write("update", kind, seen, options), () -> inner.update(kind, seen, wanted, options));
+            Kind<T> kind, T current, T desired, WriteOptions options) {
+        return intercept(write("update", kind, current, options), () -> inner.update(kind, current, desired, options));
     }
 
     @Override
     public final <T extends HasMetadata> CompletableFuture<T> patch(
             Kind<T> kind, String namespace, String name, Patch patch, WriteOptions options) {
         PortCall call = new PortCall(name(), "patch", kind, namespace, name, options.dryRun());
-        return pass(call, () -> inner.patch(kind, namespace, name, patch, options));
+        return intercept(call, () -> inner.patch(kind, namespace, name, patch, options));
     }
 
     @Override
     public final <T extends HasMetadata> CompletableFuture<T> scale(
             Kind<T> kind, String namespace, String name, int replicas) {
-        return pass(call("scale", kind, namespace, name), () -> inner.scale(kind, namespace, name, replicas));
+        return intercept(call("scale", kind, namespace, name), () -> inner.scale(kind, namespace, name, replicas));
     }
 
     @Override
     public final <T extends HasMetadata> CompletableFuture<Void> delete(
             Kind<T> kind, String namespace, String name, DeleteOptions options) {
-        return pass(call("delete", kind, namespace, name), () -> inner.delete(kind, namespace, name, options));
+        return intercept(call("delete", kind, namespace, name), () -> inner.delete(kind, namespace, name, options));
     }
 
     @Override
     public final CompletableFuture<Void> evict(String namespace, String pod, DeleteOptions options) {
-        return pass(call("evict", Kind.POD, namespace, pod), () -> inner.evict(namespace, pod, options));
+        return intercept(call("evict", Kind.POD, namespace, pod), () -> inner.evict(namespace, pod, options));
     }
 
     @Override
     public final CompletableFuture<String> redirect(PodRequest request) {
-        return pass(call("proxy", Kind.POD, request.namespace(), request.pod()), () -> inner.redirect(request));
+        return intercept(call("proxy", Kind.POD, request.namespace(), request.pod()), () -> inner.redirect(request));
     }
 
     @Override
     public final CompletableFuture<PodCommand.Result> exec(PodCommand command) {
-        return pass(call("exec", Kind.POD, command.namespace(), command.pod()), () -> inner.exec(command));
+        return intercept(call("exec", Kind.POD, command.namespace(), command.pod()), () -> inner.exec(command));
     }
 
     private PortCall write(String verb, Kind<?> kind, HasMetadata object, WriteOptions options) {

@@ -12,7 +12,7 @@ public sealed interface FaultEffect {
      * @param status the HTTP status
      * @param retryAfter null if the server sends no Retry-After
      */
-    record Refuse(Reason reason, int status, String answer, Duration retryAfter) implements FaultEffect {}
+    record Refuse(Reason reason, int status, String message, Duration retryAfter) implements FaultEffect {}
 
     /** An intermediary, such as a proxy without a backend, returns 404. The request is not executed. */
     record NotThere() implements FaultEffect {}
@@ -36,5 +36,5 @@ public sealed interface FaultEffect {
      * @param there the extra latency of the request
      * @param back the extra latency of the response
      */
-    record Delay(Duration there, Duration back) implements FaultEffect {}
+    record Delay(Duration requestDelay, Duration responseDelay) implements FaultEffect {}
 }

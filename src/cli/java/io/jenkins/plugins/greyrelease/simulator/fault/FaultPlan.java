@@ -18,14 +18,14 @@ public final class FaultPlan {
     @FunctionalInterface
     public interface Listener {
         /** Called when a fault starts or ends in a cluster. */
-        void fault(String cluster, FaultSpec fault, boolean begins);
+        void fault(String cluster, FaultSpec fault, boolean started);
     }
 
     private final Scheduler time;
     private final List<? extends FaultTarget> targets;
     private final Listener listener;
     private final List<FaultSpec> waiting = new ArrayList<>();
-    private final List<Runnable> open = new ArrayList<>();
+    private final List<Runnable> active = new ArrayList<>();
 
     /**
      * @param targets all clusters of the rehearsal
@@ -46,9 +46,9 @@ public final class FaultPlan {
             if (fault.when().trigger() instanceof At at) {
                 Duration wait = at.time().minus(time.elapsed());
                 if (wait.isNegative() || wait.isZero()) {
-                    begin(fault);
+                    activate(fault);
                 } else {
-                    time.after(wait, () -> begin(fault));
+                    time.after(wait, () -> activate(fault));
                 }
             } else {
                 waiting.add(fault);
@@ -68,13 +68,13 @@ public final class FaultPlan {
                 .filter(fault -> fault.app().map(app::equals).orElse(true))
                 .toList();
         waiting.removeAll(due);
-        due.forEach(this::begin);
+        due.forEach(this::activate);
     }
 
     /** Ends all active faults and drops those waiting for a batch. After this, a release must be able to finish. */
     public void endAll() {
         waiting.clear();
-        List.copyOf(open).forEach(Runnable::run);
+        List.copyOf(active).forEach(Runnable::run);
     }
 
     /** The faults whose batch has not started yet. */
@@ -82,9 +82,9 @@ public final class FaultPlan {
         return List.copyOf(waiting);
     }
 
-    private void begin(FaultSpec fault) {
+    private void activate(FaultSpec fault) {
         for (FaultTarget target : targets) {
-            if (target.takes(fault)) {
+            if (target.accepts(fault)) {
                 begin(fault, target);
             }
         }
@@ -96,13 +96,13 @@ public final class FaultPlan {
         Runnable end = new Runnable() {
             @Override
             public void run() {
-                if (open.remove(this)) {
+                if (active.remove(this)) {
                     undo.run();
                     listener.fault(target.cluster(), fault, false);
                 }
             }
         };
-        open.add(end);
+        active.add(end);
         fault.when().lasting().ifPresent(length -> time.after(length, end));
     }
 }

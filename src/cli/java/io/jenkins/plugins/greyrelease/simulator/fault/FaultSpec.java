@@ -14,7 +14,7 @@ public sealed interface FaultSpec {
     When when();
 
     /** A description for logs, such as {@code cluster gd9-b is down}. */
-    String says();
+    String describe();
 
     /** The app whose batches trigger the fault, as {@code namespace/name}, or empty for any app. */
     default Optional<String> app() {
@@ -62,13 +62,13 @@ public sealed interface FaultSpec {
      */
     record BrokenImage(Broken how, Duration after, When when) implements FaultSpec {
         @Override
-        public String says() {
+        public String describe() {
             return switch (how) {
                 case NEVER_PULLS -> "the new image cannot be pulled";
                 case NEVER_READY -> "the new image never gets ready";
                 case LOGS_ERRORS -> "the new image writes errors to its log";
                 case INIT_FAILS -> "an init container of the new version fails";
-                case CRASHES -> "the new image crashes after " + FaultSyntax.shown(after);
+                case CRASHES -> "the new image crashes after " + FaultSyntax.format(after);
             };
         }
     }
@@ -76,15 +76,15 @@ public sealed interface FaultSpec {
     /** The new image takes the given time to start. */
     record SlowStart(Duration startUp, When when) implements FaultSpec {
         @Override
-        public String says() {
-            return "the new image takes " + FaultSyntax.shown(startUp) + " to start";
+        public String describe() {
+            return "the new image takes " + FaultSyntax.format(startUp) + " to start";
         }
     }
 
     /** Nodes go down, starting with those that run the most pods of the app. */
     record NodeLoss(int nodes, When when) implements FaultSpec {
         @Override
-        public String says() {
+        public String describe() {
             return nodes == 1 ? "a node is lost" : nodes + " nodes are lost";
         }
     }
@@ -92,7 +92,7 @@ public sealed interface FaultSpec {
     /** The cluster in {@link #when} is unreachable, but its pods keep running. */
     record ClusterDown(When when) implements FaultSpec {
         @Override
-        public String says() {
+        public String describe() {
             return "cluster " + when.cluster().orElseThrow() + " cannot be reached";
         }
     }
@@ -100,16 +100,16 @@ public sealed interface FaultSpec {
     /** Every API call has the given extra latency. */
     record SlowApi(Duration extra, When when) implements FaultSpec {
         @Override
-        public String says() {
-            return "the API server is slower by " + FaultSyntax.shown(extra);
+        public String describe() {
+            return "the API server is slower by " + FaultSyntax.format(extra);
         }
     }
 
     /** Admission webhooks delay every write by the given time. */
     record SlowWrites(Duration length, When when) implements FaultSpec {
         @Override
-        public String says() {
-            return "every write takes " + FaultSyntax.shown(length) + " in admission webhooks";
+        public String describe() {
+            return "every write takes " + FaultSyntax.format(length) + " in admission webhooks";
         }
     }
 
@@ -144,7 +144,7 @@ public sealed interface FaultSpec {
      */
     record ApiErrors(Answer answer, double rate, When when) implements FaultSpec {
         @Override
-        public String says() {
+        public String describe() {
             return Math.round(rate * 100) + " % of the calls end with " + answer.written();
         }
     }
@@ -152,7 +152,7 @@ public sealed interface FaultSpec {
     /** A quota limits the number of pods in the namespace. */
     record Quota(int pods, When when) implements FaultSpec {
         @Override
-        public String says() {
+        public String describe() {
             return "the quota is " + pods + " pods";
         }
     }
@@ -176,14 +176,14 @@ public sealed interface FaultSpec {
         /** Deletes the HPA. */
         HPA_DELETE("deletes the autoscaler");
 
-        private final String says;
+        private final String description;
 
-        EditKind(String says) {
-            this.says = says;
+        EditKind(String description) {
+            this.description = description;
         }
 
         String says() {
-            return says;
+            return description;
         }
 
         /** The spelling in {@code --fault}, such as {@code hpa-max}. */
@@ -211,12 +211,12 @@ public sealed interface FaultSpec {
         }
 
         /** Returns a copy that applies only to the given app, as {@code namespace/name}. */
-        public Edit of(String one) {
-            return new Edit(kind, number, when, Optional.of(one));
+        public Edit of(String appName) {
+            return new Edit(kind, number, when, Optional.of(appName));
         }
 
         @Override
-        public String says() {
+        public String describe() {
             return "somebody else " + kind.says().formatted(number)
                     + app.map(name -> " (" + name + ")").orElse("");
         }
@@ -239,7 +239,7 @@ public sealed interface FaultSpec {
     /** An operator sends a command to the releases in progress. A pause with a duration is followed by a resume. */
     record Operate(Order order, When when) implements FaultSpec {
         @Override
-        public String says() {
+        public String describe() {
             return "an operator: " + order.written();
         }
     }
@@ -261,10 +261,10 @@ public sealed interface FaultSpec {
         private final String written;
         private final String says;
 
-        Trouble(String system, String written, String says) {
+        Trouble(String system, String written, String description) {
             this.system = system;
             this.written = written;
-            this.says = says;
+            this.says = description;
         }
 
         /** The name of the fault, such as {@code sonar}. */
@@ -281,7 +281,7 @@ public sealed interface FaultSpec {
     /** A failure of an external system other than a cluster. */
     record Elsewhere(Trouble trouble, When when) implements FaultSpec {
         @Override
-        public String says() {
+        public String describe() {
             return trouble.says;
         }
     }
@@ -293,16 +293,16 @@ public sealed interface FaultSpec {
      */
     record Registry(RegistryFault trouble, String registry, When when) implements FaultSpec {
         @Override
-        public String says() {
-            return trouble.says(registry);
+        public String describe() {
+            return trouble.describe(registry);
         }
     }
 
     /** The load on the app is multiplied. */
     record LoadSpike(double factor, When when) implements FaultSpec {
         @Override
-        public String says() {
-            return "the load is " + FaultSyntax.shown(factor) + " times as high";
+        public String describe() {
+            return "the load is " + FaultSyntax.format(factor) + " times as high";
         }
     }
 }

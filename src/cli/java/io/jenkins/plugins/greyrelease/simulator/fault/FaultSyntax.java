@@ -48,33 +48,33 @@ public final class FaultSyntax {
         and tag-moved: @batch:2.\
         """;
 
-    private static final Pattern WHOLE =
+    private static final Pattern FAULT =
             Pattern.compile("(?<name>[a-z-]+)(?<value>[=:][^/@+]*)?(?:/(?<cluster>[^@+]+))?"
                     + "(?:@(?<trigger>[^+]*))?(?:\\+(?<lasting>.*))?");
     private static final Pattern DURATION = Pattern.compile("(\\d{1,7})(ms|s|m|h)");
     private static final Pattern BATCH = Pattern.compile("batch:([1-9]\\d{0,3})");
     private static final Trigger SECOND_BATCH = new AtBatch(2);
-    private static final Trigger BEGINNING = new FaultSpec.At(Duration.ZERO);
+    private static final Trigger AT_START = new FaultSpec.At(Duration.ZERO);
 
-    private static final Map<String, BiFunction<String, When, FaultSpec>> READERS = new LinkedHashMap<>();
+    private static final Map<String, BiFunction<String, When, FaultSpec>> PARSERS = new LinkedHashMap<>();
 
     static {
-        READERS.put("broken-image", FaultValues::brokenImage);
-        READERS.put("slow-start", FaultValues::slowStart);
-        READERS.put("node-loss", FaultValues::nodeLoss);
-        READERS.put("cluster-down", FaultValues::clusterDown);
-        READERS.put("slow-api", FaultValues::slowApi);
-        READERS.put("slow-writes", FaultValues::slowWrites);
-        READERS.put("errors", FaultValues::errors);
-        READERS.put("quota", FaultValues::quota);
-        READERS.put("edit", FaultValues::edit);
-        READERS.put("load", FaultValues::load);
-        READERS.put("operator", FaultValues::operator);
+        PARSERS.put("broken-image", FaultValues::brokenImage);
+        PARSERS.put("slow-start", FaultValues::slowStart);
+        PARSERS.put("node-loss", FaultValues::nodeLoss);
+        PARSERS.put("cluster-down", FaultValues::clusterDown);
+        PARSERS.put("slow-api", FaultValues::slowApi);
+        PARSERS.put("slow-writes", FaultValues::slowWrites);
+        PARSERS.put("errors", FaultValues::errors);
+        PARSERS.put("quota", FaultValues::quota);
+        PARSERS.put("edit", FaultValues::edit);
+        PARSERS.put("load", FaultValues::load);
+        PARSERS.put("operator", FaultValues::operator);
         for (RegistryFault trouble : RegistryFault.values()) {
-            READERS.put(trouble.written(), (value, when) -> FaultValues.registry(trouble, value, when));
+            PARSERS.put(trouble.written(), (value, when) -> FaultValues.registry(trouble, value, when));
         }
         for (String system : List.of("jira", "metrics", "gitlab", "notify", "sonar")) {
-            READERS.put(system, (value, when) -> FaultValues.elsewhere(system, value, when));
+            PARSERS.put(system, (value, when) -> FaultValues.elsewhere(system, value, when));
         }
     }
 
@@ -109,7 +109,7 @@ public final class FaultSyntax {
                 problems.bad("--fault", text, e.getMessage());
             }
         }
-        if (!problems.none()) {
+        if (!problems.isEmpty()) {
             List<String> all = new ArrayList<>(problems.found());
             all.add(all.remove(all.size() - 1) + "\nWhat --fault takes:\n"
                     + GRAMMAR.indent(2).stripTrailing());
@@ -119,27 +119,27 @@ public final class FaultSyntax {
     }
 
     private static FaultSpec parse(String text) {
-        Matcher parts = WHOLE.matcher(text);
+        Matcher parts = FAULT.matcher(text);
         if (!parts.matches()) {
             throw new Misfit("is not a fault: a name, then =value, /cluster, @when and +how long as needed");
         }
         String name = parts.group("name");
-        BiFunction<String, When, FaultSpec> reader = READERS.get(name);
-        if (reader == null) {
-            throw new Misfit("unknown fault '" + name + "'" + ProcessNames.hint(name, READERS.keySet()));
+        BiFunction<String, When, FaultSpec> parser = PARSERS.get(name);
+        if (parser == null) {
+            throw new Misfit("unknown fault '" + name + "'" + ProcessNames.hint(name, PARSERS.keySet()));
         }
         String value = parts.group("value") == null ? "" : parts.group("value");
         When when = new When(
-                parts.group("trigger") == null ? usual(name) : trigger(parts.group("trigger")),
+                parts.group("trigger") == null ? defaultTrigger(name) : trigger(parts.group("trigger")),
                 Optional.ofNullable(parts.group("lasting")).map(FaultSyntax::duration),
                 Optional.ofNullable(parts.group("cluster")));
-        return reader.apply(value, when);
+        return parser.apply(value, when);
     }
 
-    private static Trigger usual(String name) {
+    private static Trigger defaultTrigger(String name) {
         return switch (name) {
             case "node-loss", "cluster-down", "edit", "load", "operator", "tag-moved" -> SECOND_BATCH;
-            default -> BEGINNING;
+            default -> AT_START;
         };
     }
 
@@ -176,7 +176,7 @@ public final class FaultSyntax {
     }
 
     /** Formats a duration in the largest unit that needs no fraction: {@code 90s}, {@code 2m}, {@code 500ms}. */
-    static String shown(Duration duration) {
+    static String format(Duration duration) {
         long millis = duration.toMillis();
         if (millis % 1000 != 0) {
             return millis + "ms";
@@ -185,7 +185,7 @@ public final class FaultSyntax {
         return seconds % 60 != 0 || seconds == 0 ? seconds + "s" : seconds / 60 + "m";
     }
 
-    static String shown(double number) {
+    static String format(double number) {
         return number == Math.rint(number) ? Long.toString((long) number) : Double.toString(number);
     }
 }

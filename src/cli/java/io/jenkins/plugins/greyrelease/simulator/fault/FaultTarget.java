@@ -7,7 +7,7 @@ public interface FaultTarget {
     String cluster();
 
     /** Whether the fault applies to this target. */
-    default boolean takes(FaultSpec fault) {
+    default boolean accepts(FaultSpec fault) {
         return !(fault instanceof FaultSpec.Operate)
                 && !(fault instanceof FaultSpec.Elsewhere)
                 && !(fault instanceof FaultSpec.Registry)

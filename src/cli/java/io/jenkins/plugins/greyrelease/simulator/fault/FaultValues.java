@@ -49,32 +49,32 @@ final class FaultValues {
         List<FaultSpec.Trouble> known = Arrays.stream(FaultSpec.Trouble.values())
                 .filter(each -> each.system().equals(system))
                 .toList();
-        List<String> words = known.stream().map(FaultSpec.Trouble::written).toList();
+        List<String> values = known.stream().map(FaultSpec.Trouble::written).toList();
         return known.stream()
                 .filter(each -> value.equals("=" + each.written()))
                 .findFirst()
                 .map(trouble -> new FaultSpec.Elsewhere(trouble, when))
-                .orElseThrow(() -> new Misfit("behind " + system + " may stand =" + String.join(", =", words)
-                        + ProcessNames.hint(value.replaceFirst("^=", ""), words)));
+                .orElseThrow(() -> new Misfit("behind " + system + " may stand =" + String.join(", =", values)
+                        + ProcessNames.hint(value.replaceFirst("^=", ""), values)));
     }
 
     static FaultSpec registry(RegistryFault trouble, String value, When when) {
         if (when.cluster().isPresent()) {
             throw new Misfit("is of no cluster: leave /" + when.cluster().get() + " out");
         }
-        return new FaultSpec.Registry(trouble, needed(value, trouble.written() + "=NAME"), when);
+        return new FaultSpec.Registry(trouble, requireValue(value, trouble.written() + "=NAME"), when);
     }
 
     static FaultSpec slowStart(String value, When when) {
-        return new FaultSpec.SlowStart(FaultSyntax.duration(needed(value, "slow-start=60s")), when);
+        return new FaultSpec.SlowStart(FaultSyntax.duration(requireValue(value, "slow-start=60s")), when);
     }
 
     static FaultSpec nodeLoss(String value, When when) {
-        return new FaultSpec.NodeLoss(value.isEmpty() ? 1 : number(needed(value, "node-loss=2"), 1), when);
+        return new FaultSpec.NodeLoss(value.isEmpty() ? 1 : number(requireValue(value, "node-loss=2"), 1), when);
     }
 
     static FaultSpec clusterDown(String value, When when) {
-        String name = needed(value, "cluster-down=NAME");
+        String name = requireValue(value, "cluster-down=NAME");
         if (when.cluster().isPresent()) {
             throw new Misfit(
                     "names its cluster already: leave /" + when.cluster().get() + " out");
@@ -83,15 +83,15 @@ final class FaultValues {
     }
 
     static FaultSpec slowApi(String value, When when) {
-        return new FaultSpec.SlowApi(FaultSyntax.duration(needed(value, "slow-api=500ms")), when);
+        return new FaultSpec.SlowApi(FaultSyntax.duration(requireValue(value, "slow-api=500ms")), when);
     }
 
     static FaultSpec slowWrites(String value, When when) {
-        return new FaultSpec.SlowWrites(FaultSyntax.duration(needed(value, "slow-writes=12s")), when);
+        return new FaultSpec.SlowWrites(FaultSyntax.duration(requireValue(value, "slow-writes=12s")), when);
     }
 
     static FaultSpec errors(String value, When when) {
-        String[] parts = needed(value, "errors=429").split(":", 2);
+        String[] parts = requireValue(value, "errors=429").split(":", 2);
         for (Answer each : Answer.values()) {
             if (each.written().equals(parts[0])) {
                 return new FaultSpec.ApiErrors(each, parts.length == 1 ? 0.2 : rate(parts[1]), when);
@@ -119,7 +119,7 @@ final class FaultValues {
     static FaultSpec edit(String value, When when) {
         List<String> known =
                 Arrays.stream(EditKind.values()).map(EditKind::written).toList();
-        String[] parts = needed(value, "edit=scale=5").split("=", 2);
+        String[] parts = requireValue(value, "edit=scale=5").split("=", 2);
         if (!known.contains(parts[0])) {
             throw new Misfit("unknown edit '" + parts[0] + "'" + ProcessNames.hint(parts[0], known) + "; there are "
                     + String.join(", ", known));
@@ -131,12 +131,12 @@ final class FaultValues {
                             ? "needs a number: edit=" + parts[0] + "=5"
                             : "takes no value: edit=" + parts[0]);
         }
-        int least = kind == EditKind.SCALE ? 0 : 1;
-        return new FaultSpec.Edit(kind, parts.length == 2 ? number(parts[1], least) : 0, when);
+        int min = kind == EditKind.SCALE ? 0 : 1;
+        return new FaultSpec.Edit(kind, parts.length == 2 ? number(parts[1], min) : 0, when);
     }
 
     static FaultSpec operator(String value, When when) {
-        String order = needed(value, "operator=pause");
+        String order = requireValue(value, "operator=pause");
         List<String> known = Arrays.stream(FaultSpec.Order.values())
                 .map(FaultSpec.Order::written)
                 .toList();
@@ -159,16 +159,16 @@ final class FaultValues {
         return new FaultSpec.LoadSpike(Double.parseDouble(factor.group(1)), when);
     }
 
-    private static String needed(String value, String example) {
+    private static String requireValue(String value, String example) {
         if (value.length() < 2 || value.charAt(0) != '=') {
             throw new Misfit("needs a value: " + example);
         }
         return value.substring(1);
     }
 
-    private static int number(String text, int least) {
-        if (!NUMBER.matcher(text).matches() || Integer.parseInt(text) < least) {
-            throw new Misfit("'" + text + "' is not a whole number from " + least + " on");
+    private static int number(String text, int min) {
+        if (!NUMBER.matcher(text).matches() || Integer.parseInt(text) < min) {
+            throw new Misfit("'" + text + "' is not a whole number from " + min + " on");
         }
         return Integer.parseInt(text);
     }

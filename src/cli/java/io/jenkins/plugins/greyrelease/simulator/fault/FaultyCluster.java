@@ -28,7 +28,7 @@ import java.util.random.RandomGenerator;
  */
 public final class FaultyCluster extends DecoratedCluster {
 
-    private static final Duration REFUSAL = Duration.ofMillis(3);
+    private static final Duration FAILURE_DELAY = Duration.ofMillis(3);
 
     private final Scheduler time;
     private final RandomGenerator random;
@@ -40,8 +40,8 @@ public final class FaultyCluster extends DecoratedCluster {
     private BiConsumer<PortCall, FaultEffect> onHit = (call, effect) -> {};
     private boolean down;
     private int outages;
-    private boolean silent;
-    private double repetition;
+    private boolean watchesStalled;
+    private double repeatProbability;
 
     /** @param random selects the calls that a fault affects; one value is drawn */
     public FaultyCluster(Cluster inner, Scheduler time, RandomGenerator random) {
@@ -77,7 +77,7 @@ public final class FaultyCluster extends DecoratedCluster {
     }
 
     /** Starts a fault. If several faults match a call, the one that was started first applies. */
-    public Active begin(Fault fault) {
+    public Active start(Fault fault) {
         Active active = new Active(fault);
         faults.add(active);
         return active;
@@ -85,7 +85,7 @@ public final class FaultyCluster extends DecoratedCluster {
 
     /** Starts a fault for the given duration. */
     public Active begin(Fault fault, Duration length) {
-        Active active = begin(fault);
+        Active active = start(fault);
         time.after(length, active::end);
         return active;
     }
@@ -128,21 +128,21 @@ public final class FaultyCluster extends DecoratedCluster {
 
     /** Buffers the events of all watches until {@link #resumeWatches}, to simulate a stale cache. */
     public void stallWatches() {
-        silent = true;
+        watchesStalled = true;
     }
 
     /** Delivers the buffered events in order, and resumes normal delivery. */
     public void resumeWatches() {
-        silent = false;
+        watchesStalled = false;
         List.copyOf(watches).forEach(FaultyWatch::release);
     }
 
     /** With the given probability, redelivers each event within the next second, possibly after newer events. */
     public void repeatEvents(double probability) {
-        repetition = probability;
+        repeatProbability = probability;
     }
 
-    /** Sets a listener for every call that is affected by a fault from {@link #begin(Fault)}. */
+    /** Sets a listener for every call that is affected by a fault from {@link #start(Fault)}. */
     public void onHit(BiConsumer<PortCall, FaultEffect> listener) {
         onHit = listener;
     }
@@ -150,7 +150,7 @@ public final class FaultyCluster extends DecoratedCluster {
     /** Ends all faults, the outage, watch stalls and event redelivery. */
     public void heal() {
         faults.clear();
-        repetition = 0;
+        repeatProbability = 0;
         up();
         resumeWatches();
     }
@@ -161,12 +161,12 @@ public final class FaultyCluster extends DecoratedCluster {
         PortCall call = call("watch", kind, namespace, null);
         FaultyWatch<T> watch = new FaultyWatch<>(this, listener);
         if (down) {
-            time.after(REFUSAL, () -> watch.end(InjectedErrors.unreachable(call)));
+            time.after(FAILURE_DELAY, () -> watch.end(InjectedErrors.unreachable(call)));
             return watch;
         }
-        KubeException refusal = InjectedErrors.refusal(call, hit(call));
-        if (refusal != null) {
-            time.after(REFUSAL, () -> watch.end(refusal));
+        KubeException error = InjectedErrors.immediateError(call, hit(call));
+        if (error != null) {
+            time.after(FAILURE_DELAY, () -> watch.end(error));
         } else {
             watches.add(watch);
             watch.serve(inner().watch(kind, namespace, selector, resourceVersion, watch));
@@ -179,12 +179,12 @@ public final class FaultyCluster extends DecoratedCluster {
         PortCall call = call("log", Kind.POD, source.namespace(), source.pod());
         FaultyLog log = new FaultyLog(logs::remove, listener);
         if (down) {
-            time.after(REFUSAL, () -> log.end(InjectedErrors.unreachable(call)));
+            time.after(FAILURE_DELAY, () -> log.end(InjectedErrors.unreachable(call)));
             return log;
         }
-        KubeException refusal = InjectedErrors.refusal(call, hit(call));
-        if (refusal != null) {
-            time.after(REFUSAL, () -> log.end(refusal));
+        KubeException error = InjectedErrors.immediateError(call, hit(call));
+        if (error != null) {
+            time.after(FAILURE_DELAY, () -> log.end(error));
         } else {
             logs.add(log);
             log.serve(inner().log(source, log));
@@ -193,65 +193,65 @@ public final class FaultyCluster extends DecoratedCluster {
     }
 
     @Override
-    <R> CompletableFuture<R> pass(PortCall call, Supplier<CompletableFuture<R>> send) {
+    <R> CompletableFuture<R> intercept(PortCall call, Supplier<CompletableFuture<R>> send) {
         if (down) {
             return failure(InjectedErrors.unreachable(call));
         }
         FaultEffect effect = hit(call);
-        KubeException refusal = InjectedErrors.refusal(call, effect);
-        if (refusal != null) {
-            return failure(refusal);
+        KubeException error = InjectedErrors.immediateError(call, effect);
+        if (error != null) {
+            return failure(error);
         }
-        CompletableFuture<R> answer = new CompletableFuture<>();
+        CompletableFuture<R> response = new CompletableFuture<>();
         int outage = outages;
         if (effect == null) {
-            send.get().whenComplete((result, e) -> deliver(call, outage, answer, result, e));
-            return answer;
+            send.get().whenComplete((result, e) -> deliver(call, outage, response, result, e));
+            return response;
         }
         Duration timeout = call.reads() ? readTimeout : writeTimeout;
         Scheduler.Timer limit =
-                time.after(timeout, () -> answer.completeExceptionally(InjectedErrors.timedOut(call, timeout)));
-        answer.whenComplete((result, e) -> limit.cancel());
+                time.after(timeout, () -> response.completeExceptionally(InjectedErrors.timedOut(call, timeout)));
+        response.whenComplete((result, e) -> limit.cancel());
         if (effect instanceof FaultEffect.Delay delay) {
-            time.after(delay.there(), () -> {
+            time.after(delay.requestDelay(), () -> {
                 if (outages == outage) {
                     send.get()
-                            .whenComplete((result, e) ->
-                                    time.after(delay.back(), () -> deliver(call, outage, answer, result, e)));
+                            .whenComplete((result, e) -> time.after(
+                                    delay.responseDelay(), () -> deliver(call, outage, response, result, e)));
                 } else {
-                    answer.completeExceptionally(InjectedErrors.unreachable(call));
+                    response.completeExceptionally(InjectedErrors.unreachable(call));
                 }
             });
         } else if (effect instanceof FaultEffect.Admission admission) {
             time.after(admission.length(), () -> {
-                if (!answer.isDone()) {
-                    send.get().whenComplete((result, e) -> deliver(call, outage, answer, result, e));
+                if (!response.isDone()) {
+                    send.get().whenComplete((result, e) -> deliver(call, outage, response, result, e));
                 }
             });
         } else if (effect instanceof FaultEffect.LoseAnswer) {
             // The response is discarded, so the call times out.
             send.get();
         }
-        return answer;
+        return response;
     }
 
-    private <R> void deliver(PortCall call, int outage, CompletableFuture<R> answer, R result, Throwable failure) {
+    private <R> void deliver(PortCall call, int outage, CompletableFuture<R> response, R result, Throwable failure) {
         if (outages != outage) {
-            answer.completeExceptionally(InjectedErrors.unreachable(call));
+            response.completeExceptionally(InjectedErrors.unreachable(call));
         } else if (failure != null) {
-            answer.completeExceptionally(failure);
+            response.completeExceptionally(failure);
         } else {
-            answer.complete(result);
+            response.complete(result);
         }
     }
 
-    boolean silent() {
-        return silent;
+    boolean watchesStalled() {
+        return watchesStalled;
     }
 
     /** The delay after which to redeliver an event, or null for no redelivery. */
     Duration repeat() {
-        boolean again = repetition > 0 && random.nextDouble() < repetition;
+        boolean again = repeatProbability > 0 && random.nextDouble() < repeatProbability;
         return again ? Duration.ofMillis(random.nextInt(1000)) : null;
     }
 
@@ -278,19 +278,19 @@ public final class FaultyCluster extends DecoratedCluster {
     /** Breaks all open log streams. */
     public void cutLogs() {
         KubeException cause = new KubeException(name(), "read a log", Reason.UNREACHABLE, 0, "connection lost");
-        List.copyOf(logs).forEach(log -> time.after(REFUSAL, () -> log.end(cause)));
+        List.copyOf(logs).forEach(log -> time.after(FAILURE_DELAY, () -> log.end(cause)));
     }
 
-    private void breakWatches(Reason reason, int status, String answer) {
-        KubeException cause = new KubeException(name(), "watch", reason, status, answer);
+    private void breakWatches(Reason reason, int status, String response) {
+        KubeException cause = new KubeException(name(), "watch", reason, status, response);
         for (FaultyWatch<?> watch : List.copyOf(watches)) {
-            time.after(REFUSAL, () -> watch.end(cause));
+            time.after(FAILURE_DELAY, () -> watch.end(cause));
         }
     }
 
     private <R> CompletableFuture<R> failure(KubeException failure) {
-        CompletableFuture<R> answer = new CompletableFuture<>();
-        time.after(REFUSAL, () -> answer.completeExceptionally(failure));
-        return answer;
+        CompletableFuture<R> response = new CompletableFuture<>();
+        time.after(FAILURE_DELAY, () -> response.completeExceptionally(failure));
+        return response;
     }
 }

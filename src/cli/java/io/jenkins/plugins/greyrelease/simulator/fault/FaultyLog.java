@@ -9,19 +9,19 @@ import java.util.function.Consumer;
 
 /** A container log stream that can be broken on demand. */
 final class FaultyLog implements Watch, LogListener {
-    private final Consumer<FaultyLog> forget;
+    private final Consumer<FaultyLog> onClose;
     private final LogListener listener;
-    private Watch served = () -> {};
-    private boolean over;
+    private Watch delegate = () -> {};
+    private boolean closed;
 
-    FaultyLog(Consumer<FaultyLog> forget, LogListener listener) {
-        this.forget = forget;
+    FaultyLog(Consumer<FaultyLog> onClose, LogListener listener) {
+        this.onClose = onClose;
         this.listener = listener;
     }
 
     void serve(Watch log) {
-        served = log;
-        if (over) {
+        delegate = log;
+        if (closed) {
             log.close();
         }
     }
@@ -33,28 +33,28 @@ final class FaultyLog implements Watch, LogListener {
 
     @Override
     public void close() {
-        over = true;
-        served.close();
-        forget.accept(this);
+        closed = true;
+        delegate.close();
+        onClose.accept(this);
     }
 
     @Override
     public void opened() {
-        if (!over) {
+        if (!closed) {
             listener.opened();
         }
     }
 
     @Override
     public void line(Instant at, String text) {
-        if (!over) {
+        if (!closed) {
             listener.line(at, text);
         }
     }
 
     @Override
     public void closed(Optional<KubeException> cause) {
-        if (!over) {
+        if (!closed) {
             close();
             listener.closed(cause);
         }

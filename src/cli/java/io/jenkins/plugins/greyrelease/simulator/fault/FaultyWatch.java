@@ -12,9 +12,9 @@ final class FaultyWatch<T> implements Watch, WatchListener<T> {
 
     private final FaultyCluster cluster;
     private final WatchListener<T> listener;
-    private final Deque<Runnable> held = new ArrayDeque<>();
-    private Watch served = () -> {};
-    private boolean over;
+    private final Deque<Runnable> buffered = new ArrayDeque<>();
+    private Watch delegate = () -> {};
+    private boolean closed;
 
     FaultyWatch(FaultyCluster cluster, WatchListener<T> listener) {
         this.cluster = cluster;
@@ -22,15 +22,15 @@ final class FaultyWatch<T> implements Watch, WatchListener<T> {
     }
 
     void serve(Watch watch) {
-        served = watch;
-        if (over) {
+        delegate = watch;
+        if (closed) {
             watch.close();
         }
     }
 
     /** Closes the watch with an error. */
     void end(KubeException cause) {
-        if (!over) {
+        if (!closed) {
             close();
             listener.closed(cause);
         }
@@ -38,36 +38,36 @@ final class FaultyWatch<T> implements Watch, WatchListener<T> {
 
     /** Delivers the buffered events. */
     void release() {
-        while (!over && !held.isEmpty()) {
-            held.removeFirst().run();
+        while (!closed && !buffered.isEmpty()) {
+            buffered.removeFirst().run();
         }
     }
 
     @Override
     public void close() {
-        over = true;
-        held.clear();
-        served.close();
+        closed = true;
+        buffered.clear();
+        delegate.close();
         cluster.forget(this);
     }
 
     @Override
     public void opened() {
-        tell(listener::opened);
+        deliver(listener::opened);
     }
 
     @Override
     public void event(Type type, T object) {
-        tell(() -> listener.event(type, object));
-        Duration again = cluster.repeat();
-        if (again != null) {
-            cluster.time().after(again, () -> tell(() -> listener.event(type, object)));
+        deliver(() -> listener.event(type, object));
+        Duration repeatDelay = cluster.repeat();
+        if (repeatDelay != null) {
+            cluster.time().after(repeatDelay, () -> deliver(() -> listener.event(type, object)));
         }
     }
 
     @Override
     public void bookmark(String resourceVersion) {
-        tell(() -> listener.bookmark(resourceVersion));
+        deliver(() -> listener.bookmark(resourceVersion));
     }
 
     @Override
@@ -75,12 +75,12 @@ final class FaultyWatch<T> implements Watch, WatchListener<T> {
         end(cause);
     }
 
-    private void tell(Runnable message) {
-        if (over) {
+    private void deliver(Runnable message) {
+        if (closed) {
             return;
         }
-        if (cluster.silent()) {
-            held.addLast(message);
+        if (cluster.watchesStalled()) {
+            buffered.addLast(message);
         } else {
             message.run();
         }

@@ -9,29 +9,29 @@ final class InjectedErrors {
     private InjectedErrors() {}
 
     static KubeException unreachable(PortCall call) {
-        return new KubeException(call.cluster(), call.doing(), Reason.UNREACHABLE, 0, "connection refused");
+        return new KubeException(call.cluster(), call.describe(), Reason.UNREACHABLE, 0, "connection refused");
     }
 
     static KubeException timedOut(PortCall call, Duration after) {
         return new KubeException(
-                call.cluster(), call.doing(), Reason.TIMEOUT, 0, "no answer within " + after.toSeconds() + " s");
+                call.cluster(), call.describe(), Reason.TIMEOUT, 0, "no answer within " + after.toSeconds() + " s");
     }
 
     /** The exception with which the call fails immediately, or null if it does not. */
-    static KubeException refusal(PortCall call, FaultEffect effect) {
+    static KubeException immediateError(PortCall call, FaultEffect effect) {
         if (effect instanceof FaultEffect.Refuse refuse) {
             return new KubeException(
                     call.cluster(),
-                    call.doing(),
+                    call.describe(),
                     refuse.reason(),
                     refuse.status(),
-                    refuse.answer(),
+                    refuse.message(),
                     refuse.retryAfter());
         }
         if (effect instanceof FaultEffect.NotThere) {
             // For a kind that every API server serves, this 404 must come from an intermediary.
             Reason reason = call.kind().everywhere() ? Reason.SERVER_ERROR : Reason.NOT_FOUND;
-            return new KubeException(call.cluster(), call.doing(), reason, 404, "404 page not found");
+            return new KubeException(call.cluster(), call.describe(), reason, 404, "404 page not found");
         }
         return null;
     }

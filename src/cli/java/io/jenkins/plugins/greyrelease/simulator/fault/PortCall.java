@@ -16,7 +16,7 @@ public record PortCall(String cluster, String verb, Kind<?> kind, String namespa
 
     private static final Set<String> READS = Set.of("get", "list", "watch", "log");
     /** Review kinds, whose creation returns a result and stores nothing. */
-    private static final Set<Kind<?>> QUESTIONS =
+    private static final Set<Kind<?>> REVIEW_KINDS =
             Set.of(Kind.SELF_SUBJECT_ACCESS_REVIEW, Kind.SELF_SUBJECT_RULES_REVIEW, Kind.SELF_SUBJECT_REVIEW);
 
     /** Whether the call only reads. */
@@ -26,11 +26,11 @@ public record PortCall(String cluster, String verb, Kind<?> kind, String namespa
 
     /** Whether the call would change the cluster. */
     public boolean write() {
-        return !READS.contains(verb) && !dryRun && !QUESTIONS.contains(kind);
+        return !READS.contains(verb) && !dryRun && !REVIEW_KINDS.contains(kind);
     }
 
     /** Returns a description such as {@code update deployment/cart in shop}. */
-    public String doing() {
+    public String describe() {
         String target = name == null ? kind.plural() : kind.named(name);
         return verb + " " + target + (namespace == null ? "" : " in " + namespace);
     }

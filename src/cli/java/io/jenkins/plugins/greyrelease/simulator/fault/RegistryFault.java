@@ -10,11 +10,11 @@ public enum RegistryFault {
     TAG_MOVED("tag-moved", "the new images' tags are moved in registry %s");
 
     private final String written;
-    private final String says;
+    private final String description;
 
-    RegistryFault(String written, String says) {
+    RegistryFault(String written, String description) {
         this.written = written;
-        this.says = says;
+        this.description = description;
     }
 
     /** The name of the fault. */
@@ -22,7 +22,7 @@ public enum RegistryFault {
         return written;
     }
 
-    String says(String registry) {
-        return says.formatted(registry);
+    String describe(String registry) {
+        return description.formatted(registry);
     }
 }

@@ -24,14 +24,14 @@ import java.util.TreeMap;
 /**
  * Distributes requests as a Gateway API gateway, an Istio proxy or a proxy with rules in a ConfigMap does: over the
  * references of a rule by weight, and over the ready pods of each Service or subset. It applies route changes after
- * {@link #ROUTES} and endpoint changes after {@link #ENDPOINTS}, the longest delays measured with Traefik 3.6 on a real
- * control plane.
+ * {@link #ROUTE_DELAY} and endpoint changes after {@link #ENDPOINT_DELAY}, the longest delays measured with Traefik 3.6
+ * on a real control plane.
  *
  * <p>Threads: the simulation thread only.
  */
 public final class SimulatedGateway {
-    static final Duration ROUTES = Duration.ofMillis(2700);
-    static final Duration ENDPOINTS = Duration.ofMillis(500);
+    static final Duration ROUTE_DELAY = Duration.ofMillis(2700);
+    static final Duration ENDPOINT_DELAY = Duration.ofMillis(500);
 
     private static final Set<String> ROUTE_KINDS = Set.of("HTTPRoute", "GRPCRoute", "VirtualService");
     private static final List<Kind<GenericKubernetesResource>> ROUTE_VERSIONS =
@@ -138,15 +138,15 @@ public final class SimulatedGateway {
         if (change.object() instanceof Pod pod) {
             podLabels.compute(name(kind, pod), (name, before) -> deleted ? null : labels(pod));
         } else if (change.object() instanceof EndpointSlice slice) {
-            follow(ENDPOINTS, endpoints, name(kind, slice), deleted ? null : endpoints(slice));
+            applyLater(ENDPOINT_DELAY, endpoints, name(kind, slice), deleted ? null : endpoints(slice));
         } else if (change.object() instanceof GenericKubernetesResource object) {
             if (ROUTE_KINDS.contains(kind.kind())) {
-                follow(ROUTES, routes, name(kind, object), deleted ? null : rules(kind, object));
+                applyLater(ROUTE_DELAY, routes, name(kind, object), deleted ? null : rules(kind, object));
             } else if (PolicyKind.DESTINATION_RULE.versions().contains(kind)) {
-                follow(ROUTES, destinationRules, name(kind, object), deleted ? null : spec(object));
+                applyLater(ROUTE_DELAY, destinationRules, name(kind, object), deleted ? null : spec(object));
             }
         } else if (change.object() instanceof ConfigMap map && RulesForProxies.isIn(map)) {
-            follow(ROUTES, routes, name(kind, map), deleted ? null : RulesForProxies.asRoute(map));
+            applyLater(ROUTE_DELAY, routes, name(kind, map), deleted ? null : RulesForProxies.asRoute(map));
         }
     }
 
@@ -172,7 +172,7 @@ public final class SimulatedGateway {
     }
 
     /** Applies a change after a delay. A null value removes the entry. */
-    private <V> void follow(Duration delay, Map<String, V> known, String name, V value) {
+    private <V> void applyLater(Duration delay, Map<String, V> known, String name, V value) {
         time.after(delay, () -> {
             known.compute(name, (key, before) -> value);
             onChange.run();

@@ -14,7 +14,7 @@ final class BlobStore {
     private final Map<String, byte[]> blobs = new ConcurrentHashMap<>();
 
     /** Stores a blob under its digest, unless it is already stored. */
-    void keep(String digest, Supplier<byte[]> content) {
+    void store(String digest, Supplier<byte[]> content) {
         blobs.computeIfAbsent(digest, absent -> content.get());
     }
 

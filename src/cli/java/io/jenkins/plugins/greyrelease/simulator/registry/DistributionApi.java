@@ -21,7 +21,7 @@ final class DistributionApi {
     private static final Pattern IN_REPOSITORY =
             Pattern.compile("/v2/(.+?)/(manifests|blobs/uploads|blobs|tags|referrers)/([^/]*)");
     private static final Pattern RANGE = Pattern.compile("bytes=(\\d+)-(\\d*)");
-    private static final HttpReply UNSUPPORTED = HttpReply.refusal(405, "UNSUPPORTED", "The operation is unsupported.");
+    private static final HttpReply UNSUPPORTED = HttpReply.error(405, "UNSUPPORTED", "The operation is unsupported.");
 
     private final StandInRegistry registry;
     private final Uploads uploads;
@@ -33,35 +33,37 @@ final class DistributionApi {
 
     HttpReply handle(HttpCall call) {
         if (call.path().equals("/v2/") || call.path().equals("/v2")) {
-            return registry.guard().refusal(call).orElseGet(() -> json(JsonNodeFactory.instance.objectNode()));
+            return registry.auth().refusal(call).orElseGet(() -> json(JsonNodeFactory.instance.objectNode()));
         }
         if (call.path().equals("/v2/_catalog")) {
-            return registry.guard()
+            return registry.auth()
                     .apiRefusal(call, RegistryAccount.PULL)
                     .orElseGet(() -> page(call, "repositories", registry.repositories(), Optional.empty()));
         }
-        Matcher at = IN_REPOSITORY.matcher(call.path());
-        if (!at.matches()) {
-            return HttpReply.refusal(404, "NAME_INVALID", "invalid repository name");
+        Matcher matcher = IN_REPOSITORY.matcher(call.path());
+        if (!matcher.matches()) {
+            return HttpReply.error(404, "NAME_INVALID", "invalid repository name");
         }
-        String repository = at.group(1);
+        String repository = matcher.group(1);
         String action = call.verb().equals("GET") ? RegistryAccount.PULL : RegistryAccount.PUSH;
-        return registry.guard().refusal(call, repository, action).orElseGet(() -> inside(call, repository, at));
+        return registry.auth()
+                .refusal(call, repository, action)
+                .orElseGet(() -> handleInRepository(call, repository, matcher));
     }
 
-    private HttpReply inside(HttpCall call, String name, Matcher at) {
-        String last = at.group(3);
-        if (at.group(2).equals("blobs/uploads")) {
-            return call.method().equals("POST") ? uploads.begin(call, name) : uploads.go(call, name, last);
+    private HttpReply handleInRepository(HttpCall call, String name, Matcher matcher) {
+        String last = matcher.group(3);
+        if (matcher.group(2).equals("blobs/uploads")) {
+            return call.method().equals("POST") ? uploads.start(call, name) : uploads.handleSession(call, name, last);
         }
-        if (at.group(2).equals("manifests") && call.method().equals("PUT")) {
+        if (matcher.group(2).equals("manifests") && call.method().equals("PUT")) {
             return putManifest(call, name, last);
         }
         Optional<Repository> repository = registry.find(name);
         if (repository.isEmpty()) {
-            return HttpReply.refusal(404, "NAME_UNKNOWN", "repository " + name + " not found");
+            return HttpReply.error(404, "NAME_UNKNOWN", "repository " + name + " not found");
         }
-        return switch (call.verb() + " " + at.group(2)) {
+        return switch (call.verb() + " " + matcher.group(2)) {
             case "GET manifests" -> manifest(repository.get(), last);
             case "DELETE manifests" -> delete(repository.get(), last);
             case "GET blobs" -> blob(call, repository.get(), last);
@@ -77,12 +79,12 @@ final class DistributionApi {
                 .map(m -> HttpReply.of(200, m.type(), m.content())
                         .with("Docker-Content-Digest", m.digest())
                         .with("Etag", "\"" + m.digest() + "\""))
-                .orElseGet(() -> HttpReply.refusal(404, "MANIFEST_UNKNOWN", "manifest unknown: " + reference));
+                .orElseGet(() -> HttpReply.error(404, "MANIFEST_UNKNOWN", "manifest unknown: " + reference));
     }
 
     private HttpReply delete(Repository repository, String digest) {
         if (repository.manifests.remove(digest) == null) {
-            return HttpReply.refusal(404, "MANIFEST_UNKNOWN", "manifest unknown: " + digest);
+            return HttpReply.error(404, "MANIFEST_UNKNOWN", "manifest unknown: " + digest);
         }
         repository.tags.values().removeIf(digest::equals);
         return HttpReply.of(202);
@@ -91,7 +93,7 @@ final class DistributionApi {
     private HttpReply putManifest(HttpCall call, String name, String reference) {
         String digest = ContentDigests.digest(call.body());
         if (reference.startsWith("sha256:") && !reference.equals(digest)) {
-            return HttpReply.refusal(400, "DIGEST_INVALID", "provided digest did not match uploaded content");
+            return HttpReply.error(400, "DIGEST_INVALID", "provided digest did not match uploaded content");
         }
         Manifest manifest = new Manifest(digest, call.header("Content-Type").orElse(""), call.body());
         Repository repository = registry.repository(name);
@@ -99,13 +101,13 @@ final class DistributionApi {
         try {
             missing = manifest.isIndex() ? manifest.children() : manifest.blobs();
         } catch (IllegalArgumentException e) {
-            return HttpReply.refusal(400, "MANIFEST_INVALID", "manifest invalid: " + e.getMessage());
+            return HttpReply.error(400, "MANIFEST_INVALID", "manifest invalid: " + e.getMessage());
         }
-        Collection<String> there = manifest.isIndex() ? repository.manifests.keySet() : repository.blobs;
-        missing = missing.stream().filter(d -> !there.contains(d)).toList();
+        Collection<String> existing = manifest.isIndex() ? repository.manifests.keySet() : repository.blobs;
+        missing = missing.stream().filter(d -> !existing.contains(d)).toList();
         if (!missing.isEmpty()) {
             String code = manifest.isIndex() ? "MANIFEST_UNKNOWN" : "MANIFEST_BLOB_UNKNOWN";
-            return HttpReply.refusal(404, code, "unknown to registry: " + String.join(", ", missing));
+            return HttpReply.error(404, code, "unknown to registry: " + String.join(", ", missing));
         }
         repository.manifests.put(digest, manifest);
         if (!reference.equals(digest)) {
@@ -121,7 +123,7 @@ final class DistributionApi {
 
     private HttpReply blob(HttpCall call, Repository repository, String digest) {
         if (!repository.blobs.contains(digest)) {
-            return HttpReply.refusal(404, "BLOB_UNKNOWN", "blob unknown to registry: " + digest);
+            return HttpReply.error(404, "BLOB_UNKNOWN", "blob unknown to registry: " + digest);
         }
         byte[] whole = registry.contents().get(digest);
         HttpReply reply = HttpReply.of(200, "application/octet-stream", whole);
@@ -139,7 +141,7 @@ final class DistributionApi {
         if (call.method().equals("GET")) {
             registry.traffic().down(call.client(), registry.name(), to - from);
             if (to == whole.length) {
-                registry.traffic().whole(call.client(), registry.name(), digest);
+                registry.traffic().blobTransferred(call.client(), registry.name(), digest);
             }
         }
         return reply.with("Docker-Content-Digest", digest).with("Accept-Ranges", "bytes");

@@ -47,11 +47,11 @@ final class HarborApi {
             return HttpReply.json(200, JsonNodeFactory.instance.objectNode().put("status", "healthy"));
         } else if (artifact.matches()) {
             boolean scan = "/scan".equals(artifact.group(4));
-            return registry.guard()
+            return registry.auth()
                     .apiRefusal(call, scan ? RegistryAccount.SCAN : RegistryAccount.PULL)
                     .orElseGet(() -> artifact(call, artifact));
         } else if (PROJECT.matcher(path).matches()) {
-            return registry.guard().apiRefusal(call, RegistryAccount.PULL).orElseGet(this::project);
+            return registry.auth().apiRefusal(call, RegistryAccount.PULL).orElseGet(this::project);
         } else if (path.equals("replication/policies") && call.verb().equals("GET")) {
             return replicating(call).orElseGet(() -> page(call, replications.policies()));
         } else if (path.equals("replication/executions") && call.method().equals("POST")) {
@@ -61,49 +61,49 @@ final class HarborApi {
         } else if (execution.matches()) {
             return replicating(call).orElseGet(() -> execution(call, execution));
         }
-        return HttpReply.refusal(404, "NOT_FOUND", "there is nothing at " + call.path());
+        return HttpReply.error(404, "NOT_FOUND", "there is nothing at " + call.path());
     }
 
     private Optional<HttpReply> replicating(HttpCall call) {
-        return registry.guard().apiRefusal(call, RegistryAccount.REPLICATE);
+        return registry.auth().apiRefusal(call, RegistryAccount.REPLICATE);
     }
 
     private ObjectNode systemInfo(HttpCall call) {
         ObjectNode info = JsonNodeFactory.instance.objectNode().put("auth_mode", "db_auth");
-        if (registry.guard().apiRefusal(call, RegistryAccount.PULL).isEmpty()) {
+        if (registry.auth().apiRefusal(call, RegistryAccount.PULL).isEmpty()) {
             info.put("harbor_version", "v2.15.0-stand-in").put("read_only", false);
         }
         return info;
     }
 
-    private HttpReply execution(HttpCall call, Matcher at) {
-        Optional<ReplicationExecution> found = replications.execution(Long.parseLong(at.group(1)));
+    private HttpReply execution(HttpCall call, Matcher matcher) {
+        Optional<ReplicationExecution> found = replications.execution(Long.parseLong(matcher.group(1)));
         if (found.isEmpty()) {
-            return HttpReply.refusal(404, "NOT_FOUND", "replication execution " + at.group(1) + " not found");
+            return HttpReply.error(404, "NOT_FOUND", "replication execution " + matcher.group(1) + " not found");
         }
-        if (at.group(2) != null) {
+        if (matcher.group(2) != null) {
             return page(call, found.get().tasksJson());
         }
         if (call.method().equals("PUT")) {
             if (found.get().status.equals("InProgress")) {
-                found.get().all("Stopped");
+                found.get().setAllStatuses("Stopped");
             }
             return HttpReply.of(200);
         }
         return HttpReply.json(200, found.get().json());
     }
 
-    private HttpReply artifact(HttpCall call, Matcher at) {
+    private HttpReply artifact(HttpCall call, Matcher matcher) {
         // Slashes in a repository name are encoded twice, so that proxies do not treat them as path separators.
-        String name = decoded(at.group(1)) + "/" + decoded(decoded(at.group(2)));
-        String reference = decoded(at.group(3));
+        String name = decoded(matcher.group(1)) + "/" + decoded(decoded(matcher.group(2)));
+        String reference = decoded(matcher.group(3));
         Optional<Manifest> found = registry.find(name).flatMap(r -> r.manifest(reference));
         if (found.isEmpty()) {
-            return HttpReply.refusal(404, "NOT_FOUND", "artifact " + name + ":" + reference + " not found");
+            return HttpReply.error(404, "NOT_FOUND", "artifact " + name + ":" + reference + " not found");
         }
-        if (at.group(4) != null) {
+        if (matcher.group(4) != null) {
             List<String> images = images(found.get());
-            return at.group(4).equals("/scan") ? scans.start(images) : HttpReply.json(200, scans.report(images));
+            return matcher.group(4).equals("/scan") ? scans.start(images) : HttpReply.json(200, scans.report(images));
         }
         return HttpReply.json(200, artifact(call, registry.repository(name), found.get()));
     }
@@ -137,7 +137,7 @@ final class HarborApi {
         }
         if ("true".equals(call.query().get("with_accessory"))) {
             ArrayNode accessories = json.putArray("accessories");
-            repository.about(manifest.digest()).forEach(about -> accessories
+            repository.referrers(manifest.digest()).forEach(about -> accessories
                     .addObject()
                     .put("type", "signature.cosign")
                     .put("digest", about.digest())
@@ -150,11 +150,11 @@ final class HarborApi {
     private static HttpReply page(HttpCall call, ArrayNode all) {
         int page = Integer.parseInt(call.query().getOrDefault("page", "1"));
         int size = Math.min(100, Integer.parseInt(call.query().getOrDefault("page_size", "10")));
-        ArrayNode some = JsonNodeFactory.instance.arrayNode();
+        ArrayNode items = JsonNodeFactory.instance.arrayNode();
         for (int i = (page - 1) * size; i < Math.min(page * size, all.size()); i++) {
-            some.add(all.get(i));
+            items.add(all.get(i));
         }
-        return HttpReply.json(200, some).with("X-Total-Count", Integer.toString(all.size()));
+        return HttpReply.json(200, items).with("X-Total-Count", Integer.toString(all.size()));
     }
 
     private static JsonNode body(HttpCall call) {

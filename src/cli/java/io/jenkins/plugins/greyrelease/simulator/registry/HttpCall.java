@@ -71,7 +71,7 @@ public record HttpCall(String client, String method, URI uri, Map<String, String
     }
 
     /** All values of one query parameter, in order. */
-    List<String> queried(String name) {
+    List<String> queryValues(String name) {
         return pairs().stream()
                 .filter(pair -> pair[0].equals(name))
                 .map(pair -> pair[1])

@@ -15,10 +15,10 @@ import java.util.Map;
  * @param body empty if there is none; must not be modified
  */
 public record HttpReply(int status, Map<String, String> headers, byte[] body) {
-    private static final byte[] NOTHING = {};
+    private static final byte[] EMPTY_BODY = {};
 
     /** Drops the connection without sending a response. */
-    public static final HttpReply BROKEN = new HttpReply(0, Map.of(), NOTHING);
+    public static final HttpReply BROKEN = new HttpReply(0, Map.of(), EMPTY_BODY);
 
     public HttpReply {
         headers = new LinkedHashMap<>(headers);
@@ -26,7 +26,7 @@ public record HttpReply(int status, Map<String, String> headers, byte[] body) {
 
     /** Creates a response without a body. */
     public static HttpReply of(int status) {
-        return new HttpReply(status, Map.of(), NOTHING);
+        return new HttpReply(status, Map.of(), EMPTY_BODY);
     }
 
     /** Creates a response with a body of the given media type. */
@@ -40,7 +40,7 @@ public record HttpReply(int status, Map<String, String> headers, byte[] body) {
     }
 
     /** Creates an error response in the format that the distribution API and Harbor share. */
-    public static HttpReply refusal(int status, String code, String message) {
+    public static HttpReply error(int status, String code, String message) {
         ObjectNode body = JsonNodeFactory.instance.objectNode();
         body.putArray("errors").addObject().put("code", code).put("message", message);
         return json(status, body);

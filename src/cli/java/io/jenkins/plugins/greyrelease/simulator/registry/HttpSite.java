@@ -18,7 +18,7 @@ import java.util.function.Function;
  * @param handler returns the response to a request
  */
 public record HttpSite(String name, String url, Function<HttpCall, HttpReply> handler) {
-    private static final int PIECE = 1 << 16;
+    private static final int CHUNK_SIZE = 1 << 16;
 
     /** Responds to a request that arrived at a real HTTP server. */
     public void serve(HttpExchange exchange) throws IOException {
@@ -36,10 +36,10 @@ public record HttpSite(String name, String url, Function<HttpCall, HttpReply> ha
             if (exchange.getRequestMethod().equals("HEAD")) {
                 exchange.getResponseHeaders().set("Content-Length", Integer.toString(reply.body().length));
             }
-            boolean none =
+            boolean noBody =
                     reply.body().length == 0 || exchange.getRequestMethod().equals("HEAD");
-            exchange.sendResponseHeaders(reply.status(), none ? -1 : reply.body().length);
-            if (!none) {
+            exchange.sendResponseHeaders(reply.status(), noBody ? -1 : reply.body().length);
+            if (!noBody) {
                 write(exchange.getResponseBody(), reply.body());
             }
         }
@@ -58,8 +58,8 @@ public record HttpSite(String name, String url, Function<HttpCall, HttpReply> ha
 
     /** Writes in chunks, because the JDK's server copies each chunk twice before sending it. */
     private static void write(OutputStream out, byte[] body) throws IOException {
-        for (int at = 0; at < body.length; at += PIECE) {
-            out.write(body, at, Math.min(PIECE, body.length - at));
+        for (int at = 0; at < body.length; at += CHUNK_SIZE) {
+            out.write(body, at, Math.min(CHUNK_SIZE, body.length - at));
         }
     }
 }

@@ -20,7 +20,7 @@ import java.util.concurrent.Flow;
  * the speed of the link and by the subscriber's demand.
  */
 public final class ReceivedBody<T> implements Flow.Subscription {
-    private static final int PIECE = 1 << 18;
+    private static final int CHUNK_SIZE = 1 << 18;
 
     private final HttpRequest request;
     private final HttpReply reply;
@@ -29,8 +29,8 @@ public final class ReceivedBody<T> implements Flow.Subscription {
     private final byte[] body;
     private BodySubscriber<T> receiver;
     private int sent;
-    private long wanted;
-    private boolean under;
+    private long demand;
+    private boolean delivering;
     private boolean ended;
 
     /** @param speed the speed of the link */
@@ -43,8 +43,8 @@ public final class ReceivedBody<T> implements Flow.Subscription {
     }
 
     /** Starts the delivery. The future completes with the result of the body subscriber. */
-    public void answer(BodyHandler<T> handler, CompletableFuture<HttpResponse<T>> answer) {
-        InProcessResponse.give(
+    public void respond(BodyHandler<T> handler, CompletableFuture<HttpResponse<T>> response) {
+        InProcessResponse.deliver(
                 request,
                 reply.status(),
                 headers(),
@@ -53,7 +53,7 @@ public final class ReceivedBody<T> implements Flow.Subscription {
                     receiver = reader;
                     return this;
                 },
-                answer);
+                response);
     }
 
     private HttpHeaders headers() {
@@ -65,7 +65,7 @@ public final class ReceivedBody<T> implements Flow.Subscription {
 
     @Override
     public synchronized void request(long more) {
-        wanted = Math.max(wanted, wanted + more);
+        demand = Math.max(demand, demand + more);
         next();
     }
 
@@ -75,32 +75,32 @@ public final class ReceivedBody<T> implements Flow.Subscription {
     }
 
     private void next() {
-        if (ended || under) {
+        if (ended || delivering) {
             return;
         }
         if (sent == body.length) {
             ended = true;
             scheduler.execute(receiver::onComplete);
-        } else if (wanted > 0) {
-            under = true;
-            int size = Math.min(PIECE, body.length - sent);
+        } else if (demand > 0) {
+            delivering = true;
+            int size = Math.min(CHUNK_SIZE, body.length - sent);
             scheduler.after(speed.of(size), () -> deliver(size));
         }
     }
 
     private void deliver(int size) {
-        ByteBuffer piece;
+        ByteBuffer chunk;
         synchronized (this) {
             if (ended) {
                 return;
             }
-            piece = ByteBuffer.wrap(body, sent, size).asReadOnlyBuffer();
+            chunk = ByteBuffer.wrap(body, sent, size).asReadOnlyBuffer();
             sent += size;
-            wanted--;
+            demand--;
         }
-        receiver.onNext(List.of(piece));
+        receiver.onNext(List.of(chunk));
         synchronized (this) {
-            under = false;
+            delivering = false;
             next();
         }
     }

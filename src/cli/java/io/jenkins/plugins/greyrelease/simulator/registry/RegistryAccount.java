@@ -10,7 +10,7 @@ import java.util.TreeSet;
  * @param secret the password
  * @param may the permissions: {@link #PULL}, {@link #PUSH}, {@link #REPLICATE}, {@link #SCAN}
  */
-public record RegistryAccount(String name, String secret, Set<String> may) {
+public record RegistryAccount(String name, String secret, Set<String> permissions) {
     /** Permission to read images and their Harbor metadata. */
     public static final String PULL = "pull";
 
@@ -24,12 +24,12 @@ public record RegistryAccount(String name, String secret, Set<String> may) {
     public static final String SCAN = "scan";
 
     public RegistryAccount {
-        may = Set.copyOf(may);
+        permissions = Set.copyOf(permissions);
     }
 
     @Override
     public String toString() {
-        return "account " + name + ", which may " + new TreeSet<>(may);
+        return "account " + name + ", which may " + new TreeSet<>(permissions);
     }
 
     /** Creates a robot account with all permissions needed to sync images. */

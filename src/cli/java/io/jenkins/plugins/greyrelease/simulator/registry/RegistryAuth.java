@@ -21,7 +21,7 @@ import java.util.TreeMap;
  */
 final class RegistryAuth {
     private static final String SERVICE = "harbor-registry";
-    private static final Duration PROMISED = Duration.ofHours(1);
+    private static final Duration ADVERTISED_TOKEN_LIFETIME = Duration.ofHours(1);
 
     private final StandInRegistry registry;
     private final Map<String, RegistryAccount> accounts = new TreeMap<>();
@@ -49,11 +49,11 @@ final class RegistryAuth {
 
     /** Returns the error response if the request may not perform the action in the repository, or empty if it may. */
     Optional<HttpReply> refusal(HttpCall call, String repository, String action) {
-        if (open || may(call, repository, action)) {
+        if (open || isAllowed(call, repository, action)) {
             return Optional.empty();
         }
         String scope = "repository:" + repository + ":" + (action.equals(RegistryAccount.PULL) ? action : "pull,push");
-        return Optional.of(refused(
+        return Optional.of(unauthorized(
                 call,
                 ",scope=\"" + scope + "\"",
                 "unauthorized to access repository: " + repository + ", action: " + action));
@@ -61,8 +61,8 @@ final class RegistryAuth {
 
     /** Returns the error response if the request is not authenticated, or empty if it is. */
     Optional<HttpReply> refusal(HttpCall call) {
-        boolean known = basic(call).isPresent() || bearer(call).isPresent();
-        return open || known ? Optional.empty() : Optional.of(refused(call, "", "unauthorized"));
+        boolean authenticated = basic(call).isPresent() || bearer(call).isPresent();
+        return open || authenticated ? Optional.empty() : Optional.of(unauthorized(call, "", "unauthorized"));
     }
 
     /**
@@ -75,24 +75,24 @@ final class RegistryAuth {
         }
         Optional<RegistryAccount> account = basic(call);
         if (account.isEmpty()) {
-            return Optional.of(HttpReply.refusal(401, "UNAUTHORIZED", "unauthorized"));
+            return Optional.of(HttpReply.error(401, "UNAUTHORIZED", "unauthorized"));
         }
-        return account.get().may().contains(action)
+        return account.get().permissions().contains(action)
                 ? Optional.empty()
-                : Optional.of(HttpReply.refusal(403, "FORBIDDEN", "forbidden"));
+                : Optional.of(HttpReply.error(403, "FORBIDDEN", "forbidden"));
     }
 
-    private HttpReply refused(HttpCall call, String scope, String message) {
+    private HttpReply unauthorized(HttpCall call, String scope, String message) {
         String bearer = "Bearer realm=\"" + registry.url() + "/service/token\",service=\"" + SERVICE + "\"" + scope;
-        return HttpReply.refusal(401, "UNAUTHORIZED", message)
+        return HttpReply.error(401, "UNAUTHORIZED", message)
                 .with("Docker-Distribution-Api-Version", "registry/2.0")
                 .with("WWW-Authenticate", call.header("Authorization").isPresent() ? "Basic realm=\"harbor\"" : bearer);
     }
 
-    private boolean may(HttpCall call, String repository, String action) {
+    private boolean isAllowed(HttpCall call, String repository, String action) {
         Optional<RegistryAccount> account = basic(call);
         return account.isPresent()
-                ? account.get().may().contains(action)
+                ? account.get().permissions().contains(action)
                 : bearer(call)
                         .filter(t -> t.scopes().contains(repository + ":" + action))
                         .isPresent();
@@ -121,14 +121,14 @@ final class RegistryAuth {
     HttpReply token(HttpCall call) {
         Optional<RegistryAccount> account = basic(call);
         if (account.isEmpty() && call.header("Authorization").isPresent()) {
-            return HttpReply.refusal(401, "UNAUTHORIZED", "unauthorized");
+            return HttpReply.error(401, "UNAUTHORIZED", "unauthorized");
         }
         Set<String> granted = new HashSet<>();
-        for (String scope : String.join(" ", call.queried("scope")).split(" ")) {
+        for (String scope : String.join(" ", call.queryValues("scope")).split(" ")) {
             String[] parts = scope.split(":");
             if (parts.length == 3 && parts[0].equals("repository")) {
                 for (String action : parts[2].split(",")) {
-                    if (account.filter(a -> a.may().contains(action)).isPresent()) {
+                    if (account.filter(a -> a.permissions().contains(action)).isPresent()) {
                         granted.add(parts[1] + ":" + action);
                     }
                 }
@@ -136,9 +136,9 @@ final class RegistryAuth {
         }
         String name = "token-" + registry.nextId();
         tokens.put(name, new Token(granted, registry.elapsed()));
-        ObjectNode answer = JsonNodeFactory.instance.objectNode();
-        answer.put("token", name).put("access_token", "").put("expires_in", PROMISED.toSeconds());
-        answer.put("issued_at", registry.now().toString());
-        return HttpReply.json(200, answer);
+        ObjectNode response = JsonNodeFactory.instance.objectNode();
+        response.put("token", name).put("access_token", "").put("expires_in", ADVERTISED_TOKEN_LIFETIME.toSeconds());
+        response.put("issued_at", registry.now().toString());
+        return HttpReply.json(200, response);
     }
 }

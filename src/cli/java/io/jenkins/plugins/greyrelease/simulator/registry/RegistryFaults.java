@@ -40,7 +40,7 @@ public final class RegistryFaults {
     private final Map<String, Long> quotas = new TreeMap<>();
     private boolean down;
     private boolean mountsRefused;
-    private Duration tokenLife = Duration.ofMinutes(30);
+    private Duration tokenLifetime = Duration.ofMinutes(30);
     private long bodyLimit = Long.MAX_VALUE;
     private int chunks;
     private int cutChunk = -1;
@@ -57,7 +57,7 @@ public final class RegistryFaults {
 
     /** Sets the actual lifetime of tokens (default: 30 minutes), regardless of what the token service advertises. */
     public RegistryFaults tokenLife(Duration life) {
-        tokenLife = life;
+        tokenLifetime = life;
         return this;
     }
 
@@ -100,7 +100,7 @@ public final class RegistryFaults {
      * @param retryAfter the {@code Retry-After} header, in whole seconds; empty to omit the header
      */
     public RegistryFaults refuse(int times, int status, Optional<Duration> retryAfter) {
-        HttpReply refusal = HttpReply.refusal(status, "UNAVAILABLE", "rehearsed refusal");
+        HttpReply refusal = HttpReply.error(status, "UNAVAILABLE", "rehearsed refusal");
         for (int i = 0; i < times; i++) {
             refusals.add(retryAfter
                     .map(d -> refusal.with("Retry-After", Long.toString(d.toSeconds())))
@@ -123,7 +123,7 @@ public final class RegistryFaults {
     }
 
     /** Returns the injected error response for a request, or empty if the request should be handled normally. */
-    Optional<HttpReply> instead(HttpCall call) {
+    Optional<HttpReply> injectedResponse(HttpCall call) {
         if (down) {
             return Optional.of(HttpReply.BROKEN);
         }
@@ -144,7 +144,7 @@ public final class RegistryFaults {
     }
 
     Duration tokenLife() {
-        return tokenLife;
+        return tokenLifetime;
     }
 
     long quota(String project) {

@@ -60,7 +60,7 @@ public final class RegistryTraffic {
         count(client, registry).mounted += bytes;
     }
 
-    synchronized void whole(String client, String registry, String digest) {
+    synchronized void blobTransferred(String client, String registry, String digest) {
         count(client, registry).blobs.merge(digest, 1, Integer::sum);
     }
 

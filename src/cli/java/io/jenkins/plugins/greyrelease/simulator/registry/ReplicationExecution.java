@@ -18,37 +18,37 @@ final class ReplicationExecution {
     final Map<String, String> tasks = new TreeMap<>();
 
     String status = "InProgress";
-    String text = "";
+    String statusText = "";
 
     ReplicationExecution(long id, long policy) {
         this.id = id;
         this.policy = policy;
     }
 
-    void all(String is) {
-        status = is;
-        tasks.replaceAll((repository, before) -> is);
+    void setAllStatuses(String taskStatus) {
+        status = taskStatus;
+        tasks.replaceAll((repository, before) -> taskStatus);
     }
 
     ObjectNode json() {
         ObjectNode json = JsonNodeFactory.instance.objectNode();
-        json.put("id", id).put("policy_id", policy).put("status", status).put("status_text", text);
+        json.put("id", id).put("policy_id", policy).put("status", status).put("status_text", statusText);
         json.put("trigger", "manual").put("total", tasks.size());
         json.put("succeed", count("Succeed")).put("failed", count("Failed"));
         json.put("in_progress", count("InProgress")).put("stopped", count("Stopped"));
         return json;
     }
 
-    private long count(String is) {
-        return tasks.values().stream().filter(is::equals).count();
+    private long count(String taskStatus) {
+        return tasks.values().stream().filter(taskStatus::equals).count();
     }
 
     ArrayNode tasksJson() {
         ArrayNode json = JsonNodeFactory.instance.arrayNode();
-        tasks.forEach((repository, is) -> json.addObject()
+        tasks.forEach((repository, taskStatus) -> json.addObject()
                 .put("id", id * 100 + json.size() + 1)
                 .put("execution_id", id)
-                .put("status", is)
+                .put("status", taskStatus)
                 .put("operation", "copy")
                 .put("resource_type", "image")
                 .put("src_resource", repository + " [1 item(s) in total]")

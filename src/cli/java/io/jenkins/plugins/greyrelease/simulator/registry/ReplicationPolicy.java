@@ -42,8 +42,8 @@ public record ReplicationPolicy(
     ObjectNode json(long id) {
         ObjectNode json = JsonNodeFactory.instance.objectNode();
         json.put("id", id).put("name", name).put("enabled", enabled);
-        json.set("src_registry", end(from));
-        json.set("dest_registry", end(to));
+        json.set("src_registry", endpointJson(from));
+        json.set("dest_registry", endpointJson(to));
         json.put("dest_namespace", namespace).put("dest_namespace_replace_count", -1);
         json.putObject("trigger").put("type", "manual");
         ArrayNode list = json.putArray("filters");
@@ -51,7 +51,7 @@ public record ReplicationPolicy(
         return json;
     }
 
-    private static ObjectNode end(StandInRegistry registry) {
+    private static ObjectNode endpointJson(StandInRegistry registry) {
         ObjectNode json = JsonNodeFactory.instance.objectNode();
         return registry == null
                 ? json.put("id", 0)

@@ -22,7 +22,7 @@ import java.util.TreeMap;
  * <p>Not thread-safe; guarded by the registry's lock.
  */
 final class Replications {
-    private static final Duration BEGINS_AFTER = Duration.ofSeconds(2);
+    private static final Duration START_DELAY = Duration.ofSeconds(2);
 
     private final StandInRegistry registry;
     private final Map<Long, ReplicationPolicy> policies = new TreeMap<>();
@@ -60,27 +60,27 @@ final class Replications {
     HttpReply start(long policyId) {
         ReplicationPolicy policy = policies.get(policyId);
         if (policy == null) {
-            return HttpReply.refusal(404, "NOT_FOUND", "replication policy " + policyId + " not found");
+            return HttpReply.error(404, "NOT_FOUND", "replication policy " + policyId + " not found");
         }
         if (!policy.enabled()) {
-            return HttpReply.refusal(412, "PRECONDITION", "the policy " + policyId + " is disabled");
+            return HttpReply.error(412, "PRECONDITION", "the policy " + policyId + " is disabled");
         }
         ReplicationExecution execution = new ReplicationExecution(++ids, policyId);
         executions.put(execution.id, execution);
-        Replicating how = registry.faults().nextReplication();
-        registry.after(BEGINS_AFTER, () -> begin(policy, execution, how));
+        Replicating outcome = registry.faults().nextReplication();
+        registry.after(START_DELAY, () -> execute(policy, execution, outcome));
         return HttpReply.of(201).with("Location", "/api/v2.0/replication/executions/" + execution.id);
     }
 
     /** Creates the tasks, and completes them after the time that the transfer would take on the link. */
-    private void begin(ReplicationPolicy policy, ReplicationExecution execution, Replicating how) {
-        if (how == Replicating.POLICY_DELETED) {
+    private void execute(ReplicationPolicy policy, ReplicationExecution execution, Replicating outcome) {
+        if (outcome == Replicating.POLICY_DELETED) {
             remove(execution.policy);
             return;
         }
-        if (how == Replicating.SKIPPED) {
-            execution.all("Failed");
-            execution.text = "Execution skipped: active replication still in progress.";
+        if (outcome == Replicating.SKIPPED) {
+            execution.setAllStatuses("Failed");
+            execution.statusText = "Execution skipped: active replication still in progress.";
             return;
         }
         StandInRegistry from = policy.from() == null ? registry : policy.from();
@@ -88,11 +88,11 @@ final class Replications {
         List<Load> loads = from.locked(() -> loads(from, policy));
         loads.forEach(load -> execution.tasks.put(load.repository(), "InProgress"));
         boolean copies = Set.of(Replicating.HONEST, Replicating.SAYS_FAILED, Replicating.STUCK_AFTER_COPYING)
-                .contains(how);
-        if (how == Replicating.STUCK) {
+                .contains(outcome);
+        if (outcome == Replicating.STUCK) {
             return;
         }
-        long bytes = copies ? to.locked(() -> missing(to, policy, loads)) : 0;
+        long bytes = copies ? to.locked(() -> missingBytes(to, policy, loads)) : 0;
         registry.after(registry.linkTime(from, to, bytes), () -> {
             if (copies) {
                 to.locked(() -> {
@@ -100,12 +100,12 @@ final class Replications {
                     return 0;
                 });
             }
-            if (how != Replicating.STUCK_AFTER_COPYING && execution.status.equals("InProgress")) {
-                execution.all(
-                        copies && how != Replicating.SAYS_FAILED || how == Replicating.SAYS_SUCCEED
+            if (outcome != Replicating.STUCK_AFTER_COPYING && execution.status.equals("InProgress")) {
+                execution.setAllStatuses(
+                        copies && outcome != Replicating.SAYS_FAILED || outcome == Replicating.SAYS_SUCCEED
                                 ? "Succeed"
                                 : "Failed");
-                execution.text = execution.status.equals("Failed") ? "job failed: rehearsed" : "";
+                execution.statusText = execution.status.equals("Failed") ? "job failed: rehearsed" : "";
             }
         });
     }
@@ -149,7 +149,7 @@ final class Replications {
                 m.children().forEach(child -> gather(repository, child, ordered));
             }
             ordered.put(m.digest(), m);
-            repository.about(m.digest()).forEach(about -> gather(repository, about.digest(), ordered));
+            repository.referrers(m.digest()).forEach(about -> gather(repository, about.digest(), ordered));
         });
     }
 
@@ -157,7 +157,7 @@ final class Replications {
         return FileSystems.getDefault().getPathMatcher("glob:" + pattern).matches(Path.of(name));
     }
 
-    private static long missing(StandInRegistry to, ReplicationPolicy policy, List<Load> loads) {
+    private static long missingBytes(StandInRegistry to, ReplicationPolicy policy, List<Load> loads) {
         return loads.stream()
                 .mapToLong(load -> load.manifests().stream()
                         .filter(m -> !m.isIndex())
@@ -179,7 +179,7 @@ final class Replications {
                 if (repository.blobs.add(blob)) {
                     String link = "registry:" + from.name();
                     to.traffic().up(link, to.name(), to.contents().get(blob).length);
-                    to.traffic().whole(link, to.name(), blob);
+                    to.traffic().blobTransferred(link, to.name(), blob);
                 }
             }
             repository.manifests.put(manifest.digest(), manifest);

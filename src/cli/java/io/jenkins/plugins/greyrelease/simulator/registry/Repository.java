@@ -53,22 +53,22 @@ final class Repository {
          * layers.
          */
         List<String> blobs() {
-            List<String> named = new ArrayList<>();
-            Optional.ofNullable(json().path("config").get("digest")).ifPresent(d -> named.add(d.asText()));
+            List<String> digests = new ArrayList<>();
+            Optional.ofNullable(json().path("config").get("digest")).ifPresent(d -> digests.add(d.asText()));
             json().path("layers").forEach(layer -> {
                 String type = layer.path("mediaType").asText();
                 if (!layer.has("urls") || !type.contains("nondistributable") && !type.contains("foreign")) {
-                    named.add(layer.path("digest").asText());
+                    digests.add(layer.path("digest").asText());
                 }
             });
-            return named;
+            return digests;
         }
 
         /** Returns the digests of the child manifests if this manifest is an index. */
         List<String> children() {
-            List<String> named = new ArrayList<>();
-            json().path("manifests").forEach(m -> named.add(m.path("digest").asText()));
-            return named;
+            List<String> digests = new ArrayList<>();
+            json().path("manifests").forEach(m -> digests.add(m.path("digest").asText()));
+            return digests;
         }
 
         /** Returns the digest of this manifest's subject, such as the image that it signs. */
@@ -93,16 +93,16 @@ final class Repository {
      * Returns the referrers of a digest: manifests that have it as their subject, and the cosign signature found by its
      * tag.
      */
-    List<Manifest> about(String digest) {
-        List<Manifest> about = new ArrayList<>();
+    List<Manifest> referrers(String digest) {
+        List<Manifest> referrers = new ArrayList<>();
         manifests.values().stream()
                 .filter(m -> m.subject().filter(digest::equals).isPresent())
-                .forEach(about::add);
+                .forEach(referrers::add);
         Optional.ofNullable(tags.get(digest.replace(':', '-') + ".sig"))
                 .map(manifests::get)
-                .filter(m -> !about.contains(m))
-                .ifPresent(about::add);
-        return about;
+                .filter(m -> !referrers.contains(m))
+                .ifPresent(referrers::add);
+        return referrers;
     }
 
     List<String> tagsOf(String digest) {

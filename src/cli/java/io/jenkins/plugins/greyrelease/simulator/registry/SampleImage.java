@@ -30,7 +30,7 @@ public record SampleImage(List<byte[]> blobs, List<Part> manifests) {
     private static final int GZIP_COMMENT = 16;
     private static final int GZIP_HEADER = 10;
     /** A gzipped empty tar archive, which consists of two blocks of zeros. */
-    private static final byte[] EMPTY = packed(new byte[1024]);
+    private static final byte[] EMPTY_ARCHIVE = gzip(new byte[1024]);
 
     /**
      * A manifest or an index.
@@ -101,21 +101,22 @@ public record SampleImage(List<byte[]> blobs, List<Part> manifests) {
     private static byte[] layer(SplittableRandom random, int size) {
         byte[] layer = new byte[size];
         random.nextBytes(layer);
-        int comment = size - EMPTY.length - 1;
+        int comment = size - EMPTY_ARCHIVE.length - 1;
         if (comment < 0) {
             return layer;
         }
         for (int i = GZIP_HEADER; i < GZIP_HEADER + comment; i++) {
             layer[i] = layer[i] == 0 ? 1 : layer[i];
         }
-        System.arraycopy(EMPTY, 0, layer, 0, GZIP_HEADER);
+        System.arraycopy(EMPTY_ARCHIVE, 0, layer, 0, GZIP_HEADER);
         layer[GZIP_FLAGS] = GZIP_COMMENT;
         layer[GZIP_HEADER + comment] = 0;
-        System.arraycopy(EMPTY, GZIP_HEADER, layer, GZIP_HEADER + comment + 1, EMPTY.length - GZIP_HEADER);
+        System.arraycopy(
+                EMPTY_ARCHIVE, GZIP_HEADER, layer, GZIP_HEADER + comment + 1, EMPTY_ARCHIVE.length - GZIP_HEADER);
         return layer;
     }
 
-    private static byte[] packed(byte[] content) {
+    private static byte[] gzip(byte[] content) {
         ByteArrayOutputStream packed = new ByteArrayOutputStream();
         try (GZIPOutputStream out = new GZIPOutputStream(packed)) {
             out.write(content);

@@ -31,8 +31,8 @@ public final class Scans {
     private final Map<String, Duration> waits = new TreeMap<>();
     private final Set<String> broken = new TreeSet<>();
     private final Set<String> exempt = new TreeSet<>();
-    private boolean scanner = true;
-    private boolean breaks;
+    private boolean hasScanner = true;
+    private boolean allFail;
 
     Scans(StandInRegistry registry) {
         this.registry = registry;
@@ -60,13 +60,13 @@ public final class Scans {
 
     /** Simulates a registry without a scanner. */
     public Scans unavailable() {
-        scanner = false;
+        hasScanner = false;
         return this;
     }
 
     /** Makes all scans end in an error. */
     public Scans fail() {
-        breaks = true;
+        allFail = true;
         return this;
     }
 
@@ -92,21 +92,21 @@ public final class Scans {
 
     /** Starts a scan of each image that is not already being scanned. */
     HttpReply start(List<String> images) {
-        if (!scanner) {
-            return HttpReply.refusal(412, "PRECONDITION", "no available scanner for project: 1");
+        if (!hasScanner) {
+            return HttpReply.error(412, "PRECONDITION", "no available scanner for project: 1");
         }
-        List<String> free =
-                images.stream().filter(digest -> !underWay(status(digest))).toList();
-        if (free.isEmpty()) {
-            return HttpReply.refusal(409, "CONFLICT", "a previous scan process is " + status(images.get(0)));
+        List<String> idle =
+                images.stream().filter(digest -> !inProgress(status(digest))).toList();
+        if (idle.isEmpty()) {
+            return HttpReply.error(409, "CONFLICT", "a previous scan process is " + status(images.get(0)));
         }
-        free.forEach(this::start);
+        idle.forEach(this::start);
         return HttpReply.of(202);
     }
 
     private void start(String digest) {
         Duration pending = waits.getOrDefault(digest, PENDING);
-        boolean fails = breaks || broken.contains(digest);
+        boolean fails = allFail || broken.contains(digest);
         statuses.put(digest, "Pending");
         registry.after(pending, () -> statuses.put(digest, "Running"));
         registry.after(pending.plus(RUNNING), () -> statuses.put(digest, fails ? "Error" : "Success"));
@@ -116,7 +116,7 @@ public final class Scans {
         return statuses.getOrDefault(digest, "");
     }
 
-    private static boolean underWay(String status) {
+    private static boolean inProgress(String status) {
         return status.equals("Pending") || status.equals("Running");
     }
 
@@ -129,11 +129,12 @@ public final class Scans {
         if (images.isEmpty() || !statuses.keySet().containsAll(images)) {
             return overview;
         }
-        String is = images.stream().map(this::status).reduce(Scans::merged).orElseThrow();
+        String mergedStatus =
+                images.stream().map(this::status).reduce(Scans::merged).orElseThrow();
         int done = (int) images.stream().filter(this::succeeded).count();
         ObjectNode report = overview.putObject(REPORT).put("report_id", "report-1");
-        report.put("scan_status", is).put("complete_percent", done * 100 / images.size());
-        if (is.equals("Success")) {
+        report.put("scan_status", mergedStatus).put("complete_percent", done * 100 / images.size());
+        if (mergedStatus.equals("Success")) {
             Map<String, String> found = found(images);
             report.put(
                     "severity",
@@ -177,10 +178,10 @@ public final class Scans {
 
     /** Returns the full vulnerability report. */
     ObjectNode report(List<String> images) {
-        ObjectNode answer = JsonNodeFactory.instance.objectNode();
-        ArrayNode all = answer.putObject(REPORT).putArray("vulnerabilities");
+        ObjectNode response = JsonNodeFactory.instance.objectNode();
+        ArrayNode all = response.putObject(REPORT).putArray("vulnerabilities");
         found(images)
                 .forEach((name, severity) -> all.addObject().put("id", name).put("severity", severity));
-        return answer;
+        return response;
     }
 }

@@ -9,8 +9,8 @@ import java.util.concurrent.Flow;
 
 /** Collects the body of a request in memory. */
 public final class SentBody implements Flow.Subscriber<ByteBuffer> {
-    private final ByteArrayOutputStream arrived = new ByteArrayOutputStream();
-    private final CompletableFuture<byte[]> whole = new CompletableFuture<>();
+    private final ByteArrayOutputStream received = new ByteArrayOutputStream();
+    private final CompletableFuture<byte[]> result = new CompletableFuture<>();
 
     private SentBody() {}
 
@@ -21,7 +21,7 @@ public final class SentBody implements Flow.Subscriber<ByteBuffer> {
             return CompletableFuture.completedFuture(new byte[0]);
         }
         body.get().subscribe(sent);
-        return sent.whole;
+        return sent.result;
     }
 
     @Override
@@ -30,19 +30,19 @@ public final class SentBody implements Flow.Subscriber<ByteBuffer> {
     }
 
     @Override
-    public void onNext(ByteBuffer piece) {
-        byte[] bytes = new byte[piece.remaining()];
-        piece.get(bytes);
-        arrived.writeBytes(bytes);
+    public void onNext(ByteBuffer chunk) {
+        byte[] bytes = new byte[chunk.remaining()];
+        chunk.get(bytes);
+        received.writeBytes(bytes);
     }
 
     @Override
     public void onError(Throwable failure) {
-        whole.completeExceptionally(failure);
+        result.completeExceptionally(failure);
     }
 
     @Override
     public void onComplete() {
-        whole.complete(arrived.toByteArray());
+        result.complete(received.toByteArray());
     }
 }

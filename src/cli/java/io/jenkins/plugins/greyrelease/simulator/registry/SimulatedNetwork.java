@@ -17,14 +17,14 @@ import java.util.TreeMap;
  * <p>Thread-safe. Clients created by {@link #client} complete their responses on the scheduler's threads.
  */
 public final class SimulatedNetwork {
-    private static final Speed FAST = new Speed(Duration.ofMillis(5), 100_000_000);
+    private static final Speed DEFAULT_SPEED = new Speed(Duration.ofMillis(5), 100_000_000);
 
     private final Scheduler scheduler;
     private final BlobStore contents = new BlobStore();
     private final RegistryTraffic traffic = new RegistryTraffic();
     private final Map<String, StandInRegistry> registries = new TreeMap<>();
     private final Map<Link, Speed> speeds = new TreeMap<>();
-    private final Object timers = new Object();
+    private final Object timerLock = new Object();
     private int ids;
 
     /**
@@ -87,7 +87,7 @@ public final class SimulatedNetwork {
     }
 
     synchronized Speed speed(Link link) {
-        return speeds.getOrDefault(link, FAST);
+        return speeds.getOrDefault(link, DEFAULT_SPEED);
     }
 
     /** Finds the registry with the URI's scheme, host and port. */
@@ -100,8 +100,8 @@ public final class SimulatedNetwork {
         return contents;
     }
 
-    Object timers() {
-        return timers;
+    Object timerLock() {
+        return timerLock;
     }
 
     Scheduler scheduler() {

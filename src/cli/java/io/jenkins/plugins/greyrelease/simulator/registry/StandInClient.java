@@ -30,44 +30,44 @@ final class StandInClient extends AsyncClient {
 
     @Override
     public <T> CompletableFuture<HttpResponse<T>> sendAsync(HttpRequest request, BodyHandler<T> handler) {
-        CompletableFuture<HttpResponse<T>> answer = new CompletableFuture<>();
+        CompletableFuture<HttpResponse<T>> response = new CompletableFuture<>();
         request.timeout().ifPresent(limit -> {
             var timer = net.scheduler()
-                    .after(limit, () -> answer.completeExceptionally(new HttpTimeoutException("request timed out")));
-            answer.whenComplete((done, failure) -> timer.cancel());
+                    .after(limit, () -> response.completeExceptionally(new HttpTimeoutException("request timed out")));
+            response.whenComplete((done, failure) -> timer.cancel());
         });
         SentBody.collect(request.bodyPublisher()).whenComplete((body, failure) -> {
             if (failure == null) {
-                send(request, body, handler, answer);
+                send(request, body, handler, response);
             } else {
-                answer.completeExceptionally(failure);
+                response.completeExceptionally(failure);
             }
         });
-        return answer;
+        return response;
     }
 
     private <T> void send(
-            HttpRequest request, byte[] body, BodyHandler<T> handler, CompletableFuture<HttpResponse<T>> answer) {
+            HttpRequest request, byte[] body, BodyHandler<T> handler, CompletableFuture<HttpResponse<T>> response) {
         Optional<StandInRegistry> registry = net.at(request.uri());
         if (registry.isEmpty()) {
-            String nobody = "nobody listens at " + request.uri().getRawAuthority();
-            net.scheduler().execute(() -> answer.completeExceptionally(new ConnectException(nobody)));
+            String message = "nobody listens at " + request.uri().getRawAuthority();
+            net.scheduler().execute(() -> response.completeExceptionally(new ConnectException(message)));
             return;
         }
         Speed speed = net.speed(new Link(name, registry.get().name()));
         HttpCall call = HttpCall.of(name, request, body);
         net.scheduler().after(speed.of(body.length).plus(speed.delay()), () -> {
-            if (answer.isDone()) {
+            if (response.isDone()) {
                 return;
             }
             HttpReply reply = registry.get().handle(call);
             if (reply.status() == 0) {
-                answer.completeExceptionally(
+                response.completeExceptionally(
                         registry.get().faults().isDown()
                                 ? new ConnectException("connection refused")
                                 : new IOException("the connection broke before an answer came"));
             } else {
-                new ReceivedBody<T>(request, reply, net.scheduler(), speed).answer(handler, answer);
+                new ReceivedBody<T>(request, reply, net.scheduler(), speed).respond(handler, response);
             }
         });
     }

@@ -24,7 +24,7 @@ public final class StandInRegistry {
     private final String url;
     private final SimulatedNetwork net;
     private final RegistryFaults faults = new RegistryFaults();
-    private final RegistryAuth guard = new RegistryAuth(this);
+    private final RegistryAuth auth = new RegistryAuth(this);
     private final DistributionApi distribution = new DistributionApi(this);
     private final Replications replications = new Replications(this);
     private final Scans scans = new Scans(this);
@@ -76,19 +76,19 @@ public final class StandInRegistry {
 
     /** Adds an account. */
     public synchronized StandInRegistry with(RegistryAccount account) {
-        guard.add(account);
+        auth.add(account);
         return this;
     }
 
     /** Allows all operations without credentials. */
     public synchronized StandInRegistry open() {
-        guard.open();
+        auth.open();
         return this;
     }
 
     /** Invalidates all issued tokens. */
     public synchronized void forgetTokens() {
-        guard.forgetTokens();
+        auth.forgetTokens();
     }
 
     /**
@@ -107,7 +107,7 @@ public final class StandInRegistry {
         Repository to = repository(repository);
         image.blobs().forEach(blob -> {
             String digest = ContentDigests.digest(blob);
-            net.contents().keep(digest, () -> blob);
+            net.contents().store(digest, () -> blob);
             to.blobs.add(digest);
         });
         image.manifests().forEach(m -> to.manifests.put(ContentDigests.digest(m.content()), m.stored()));
@@ -118,11 +118,11 @@ public final class StandInRegistry {
      * content of a placeholder image.
      */
     public void claim(String repository, String digest) {
-        SampleImage unknown = SampleImage.of(digest, 1);
-        put(repository, digest.replace(':', '-'), unknown);
+        SampleImage placeholder = SampleImage.of(digest, 1);
+        put(repository, digest.replace(':', '-'), placeholder);
         synchronized (this) {
             Repository to = repository(repository);
-            Repository.Manifest content = to.manifests.remove(unknown.digest());
+            Repository.Manifest content = to.manifests.remove(placeholder.digest());
             to.tags.remove(digest.replace(':', '-'));
             to.manifests.put(digest, new Repository.Manifest(digest, content.type(), content.content()));
         }
@@ -163,12 +163,12 @@ public final class StandInRegistry {
 
     public synchronized HttpReply handle(HttpCall call) {
         traffic().request(call.client(), name);
-        return faults.instead(call).orElseGet(() -> manner.answer(call, () -> answer(call)));
+        return faults.injectedResponse(call).orElseGet(() -> manner.answer(call, () -> answer(call)));
     }
 
     private HttpReply answer(HttpCall call) {
         if (call.path().equals("/service/token")) {
-            return guard.token(call);
+            return auth.token(call);
         }
         if (call.path().equals("/v2") || call.path().startsWith("/v2/")) {
             return distribution.handle(call);
@@ -176,7 +176,7 @@ public final class StandInRegistry {
         if (call.path().startsWith(HarborApi.ROOT)) {
             return harbor.handle(call);
         }
-        return HttpReply.refusal(404, "NOT_FOUND", "there is nothing at " + call.path());
+        return HttpReply.error(404, "NOT_FOUND", "there is nothing at " + call.path());
     }
 
     /** Returns Harbor's error response if the blob would exceed the project's quota, or empty if it fits. */
@@ -196,7 +196,7 @@ public final class StandInRegistry {
         String message = "Quota exceeded when processing the request of adding " + more
                 + " B of storage resource, which when updated to current usage of " + used
                 + " B will exceed the configured upper limit of " + faults.quota(project) + " B.";
-        return Optional.of(HttpReply.refusal(403, "DENIED", message));
+        return Optional.of(HttpReply.error(403, "DENIED", message));
     }
 
     Collection<String> repositories() {
@@ -212,8 +212,8 @@ public final class StandInRegistry {
         return repositories.computeIfAbsent(repository, r -> new Repository());
     }
 
-    RegistryAuth guard() {
-        return guard;
+    RegistryAuth auth() {
+        return auth;
     }
 
     BlobStore contents() {
@@ -234,7 +234,7 @@ public final class StandInRegistry {
      */
     void after(Duration delay, Runnable task) {
         net.scheduler().after(delay, () -> {
-            synchronized (net.timers()) {
+            synchronized (net.timerLock()) {
                 synchronized (this) {
                     task.run();
                 }

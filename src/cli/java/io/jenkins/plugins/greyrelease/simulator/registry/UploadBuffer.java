@@ -31,7 +31,7 @@ final class UploadBuffer {
         }
     }
 
-    byte[] whole() {
+    byte[] toByteArray() {
         if (chunks.size() == 1) {
             return chunks.get(0);
         }

@@ -14,20 +14,20 @@ final class Uploads {
     private final StandInRegistry registry;
     private final Map<String, Session> sessions = new TreeMap<>();
 
-    private record Session(String id, String repository, UploadBuffer arrived) {}
+    private record Session(String id, String repository, UploadBuffer received) {}
 
     Uploads(StandInRegistry registry) {
         this.registry = registry;
     }
 
     /** Handles {@code POST}, which starts an upload, mounts a blob, or uploads a blob in a single request. */
-    HttpReply begin(HttpCall call, String repository) {
+    HttpReply start(HttpCall call, String repository) {
         Map<String, String> query = call.query();
         String mount = query.get("mount");
         if (mount != null && mountable(call, mount, query.getOrDefault("from", ""))) {
-            Optional<HttpReply> over = registry.overQuota(repository, mount);
-            if (over.isPresent()) {
-                return over.get();
+            Optional<HttpReply> quotaError = registry.overQuota(repository, mount);
+            if (quotaError.isPresent()) {
+                return quotaError.get();
             }
             registry.repository(repository).blobs.add(mount);
             registry.traffic()
@@ -42,17 +42,17 @@ final class Uploads {
     private boolean mountable(HttpCall call, String digest, String from) {
         return !registry.faults().mountsRefused()
                 && registry.find(from).filter(r -> r.blobs.contains(digest)).isPresent()
-                && registry.guard().refusal(call, from, RegistryAccount.PULL).isEmpty();
+                && registry.auth().refusal(call, from, RegistryAccount.PULL).isEmpty();
     }
 
     /** Handles a request for an existing upload session. */
-    HttpReply go(HttpCall call, String repository, String id) {
+    HttpReply handleSession(HttpCall call, String repository, String id) {
         Session session = sessions.get(id);
         if (session == null || !session.repository().equals(repository)) {
-            return HttpReply.refusal(404, "BLOB_UPLOAD_UNKNOWN", "blob upload unknown to registry");
+            return HttpReply.error(404, "BLOB_UPLOAD_UNKNOWN", "blob upload unknown to registry");
         }
         if (!call.query().containsKey("_state")) {
-            return HttpReply.refusal(400, "BLOB_UPLOAD_INVALID", "blob upload invalid");
+            return HttpReply.error(400, "BLOB_UPLOAD_INVALID", "blob upload invalid");
         }
         return switch (call.verb()) {
             case "GET" -> progress(session, 204);
@@ -62,7 +62,7 @@ final class Uploads {
                 sessions.remove(id);
                 yield HttpReply.of(204);
             }
-            default -> HttpReply.refusal(405, "UNSUPPORTED", "The operation is unsupported.");
+            default -> HttpReply.error(405, "UNSUPPORTED", "The operation is unsupported.");
         };
     }
 
@@ -70,8 +70,8 @@ final class Uploads {
     private Optional<HttpReply> append(HttpCall call, Session session) {
         Optional<String> range = call.header("Content-Range");
         String from = range.map(r -> r.replaceFirst("^bytes[ =]", "").split("-")[0])
-                .orElseGet(() -> Integer.toString(session.arrived().size()));
-        if (!from.equals(Integer.toString(session.arrived().size()))) {
+                .orElseGet(() -> Integer.toString(session.received().size()));
+        if (!from.equals(Integer.toString(session.received().size()))) {
             return Optional.of(progress(session, 416));
         }
         if (call.body().length == 0) {
@@ -79,7 +79,7 @@ final class Uploads {
         }
         boolean cut = registry.faults().cutsThisChunk();
         int arriving = cut ? call.body().length / 2 : call.body().length;
-        session.arrived().add(call.body(), arriving);
+        session.received().add(call.body(), arriving);
         registry.traffic().up(call.client(), registry.name(), arriving);
         if (cut && registry.faults().sessionsLost()) {
             sessions.remove(session.id());
@@ -88,23 +88,23 @@ final class Uploads {
     }
 
     private HttpReply finish(HttpCall call, Session session) {
-        Optional<HttpReply> broken = append(call, session);
-        if (broken.isPresent()) {
-            return broken.get();
+        Optional<HttpReply> error = append(call, session);
+        if (error.isPresent()) {
+            return error.get();
         }
         String digest = call.query().getOrDefault("digest", "");
-        if (!session.arrived().digest().equals(digest)) {
+        if (!session.received().digest().equals(digest)) {
             sessions.remove(session.id());
-            return HttpReply.refusal(400, "DIGEST_INVALID", "provided digest did not match uploaded content");
+            return HttpReply.error(400, "DIGEST_INVALID", "provided digest did not match uploaded content");
         }
-        registry.contents().keep(digest, session.arrived()::whole);
-        Optional<HttpReply> over = registry.overQuota(session.repository(), digest);
-        if (over.isPresent()) {
-            return over.get();
+        registry.contents().store(digest, session.received()::toByteArray);
+        Optional<HttpReply> quotaError = registry.overQuota(session.repository(), digest);
+        if (quotaError.isPresent()) {
+            return quotaError.get();
         }
         sessions.remove(session.id());
         registry.repository(session.repository()).blobs.add(digest);
-        registry.traffic().whole(call.client(), registry.name(), digest);
+        registry.traffic().blobTransferred(call.client(), registry.name(), digest);
         return created(session.repository(), digest);
     }
 
@@ -115,7 +115,7 @@ final class Uploads {
     }
 
     private HttpReply progress(Session session, int status) {
-        int size = session.arrived().size();
+        int size = session.received().size();
         return HttpReply.of(status)
                 .with(
                         "Location",

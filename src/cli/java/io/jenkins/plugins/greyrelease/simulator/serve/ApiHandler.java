@@ -32,12 +32,12 @@ import java.util.function.UnaryOperator;
 
 /** Serves the Kubernetes API of one simulated cluster over HTTP. */
 final class ApiHandler implements HttpHandler {
-    private static final Duration LONGEST_WATCH = Duration.ofMinutes(30);
+    private static final Duration MAX_WATCH_DURATION = Duration.ofMinutes(30);
 
     private final Cluster cluster;
     private final Served served;
     private final String root;
-    private final boolean known;
+    private final boolean secretPath;
     private final Set<EventFeed<?>> feeds = ConcurrentHashMap.newKeySet();
     private final Set<LogFeed> logs = ConcurrentHashMap.newKeySet();
 
@@ -47,7 +47,7 @@ final class ApiHandler implements HttpHandler {
      * @param token the bearer token that requests must carry
      * @param writing the executor that writes responses
      */
-    record Served(RealTime time, JsonNode version, String token, Executor writing) {
+    record Served(RealTime time, JsonNode version, String token, Executor writeExecutor) {
         @Override
         public String toString() {
             return "what all clusters share";
@@ -56,11 +56,11 @@ final class ApiHandler implements HttpHandler {
 
     /**
      * @param root the path prefix before {@code /api}
-     * @param known whether the path is a secret, so that requests without a token are accepted
+     * @param secretPath whether the path is a secret, so that requests without a token are accepted
      */
-    ApiHandler(Cluster cluster, String root, boolean known, Served served) {
+    ApiHandler(Cluster cluster, String root, boolean secretPath, Served served) {
         this.cluster = cluster;
-        this.known = known;
+        this.secretPath = secretPath;
         this.root = root;
         this.served = served;
     }
@@ -68,7 +68,7 @@ final class ApiHandler implements HttpHandler {
     @Override
     public void handle(HttpExchange exchange) throws IOException {
         ServedReply reply = new ServedReply(exchange);
-        if (!mayEnter(exchange)) {
+        if (!isAuthenticated(exchange)) {
             reply.send(401, WireTexts.failure(401, "Unauthorized", "Unauthorized"));
             return;
         }
@@ -77,18 +77,18 @@ final class ApiHandler implements HttpHandler {
             reply.send(200, served.version());
             return;
         }
-        if (exchange.getRequestMethod().equals("GET") && told(exchange, path, reply)) {
+        if (exchange.getRequestMethod().equals("GET") && handleDiscovery(exchange, path, reply)) {
             return;
         }
-        Optional<ApiPath> at = ApiPath.of(path);
-        if (at.isEmpty()) {
+        Optional<ApiPath> apiPath = ApiPath.of(path);
+        if (apiPath.isEmpty()) {
             reply.send(404, WireTexts.failure(404, "NotFound", "the server could not find the requested resource"));
             return;
         }
         byte[] sent = exchange.getRequestBody().readAllBytes();
         ListQuery query = ListQuery.of(exchange.getRequestURI());
         try {
-            boolean review = at.get().kind().equals(Kind.SELF_SUBJECT_ACCESS_REVIEW)
+            boolean review = apiPath.get().kind().equals(Kind.SELF_SUBJECT_ACCESS_REVIEW)
                     && ProtobufReview.TYPE.equals(exchange.getRequestHeaders().getFirst("Content-Type"));
             byte[] body = review ? ProtobufReview.json(sent) : sent;
             if (query.flag("watch") && query.text("sendInitialEvents") != null) {
@@ -96,24 +96,25 @@ final class ApiHandler implements HttpHandler {
                 reply.send(422, WireTexts.failure(422, "Invalid", "sendInitialEvents: Forbidden for watch"));
             } else if (exchange.getRequestMethod().equals("GET") && query.flag("watch")) {
                 watch(
-                        at.get().kind(),
-                        at.get().namespace(),
+                        apiPath.get().kind(),
+                        apiPath.get().namespace(),
                         query,
                         reply,
-                        form(exchange, at.get().kind().kind()));
+                        outputFormat(exchange, apiPath.get().kind().kind()));
             } else if (exchange.getRequestMethod().equals("GET")
-                    && at.get().subresource().equals("log")) {
-                log(at.get(), query, reply);
+                    && apiPath.get().subresource().equals("log")) {
+                log(apiPath.get(), query, reply);
             } else if (exchange.getRequestMethod().equals("GET")
-                    && at.get().subresource().equals("exec")) {
-                exec(at.get(), query, reply);
+                    && apiPath.get().subresource().equals("exec")) {
+                exec(apiPath.get(), query, reply);
             } else {
-                CompletableFuture<JsonNode> answer = call(exchange, at.get(), query, body);
-                boolean reads = exchange.getRequestMethod().equals("GET");
+                CompletableFuture<JsonNode> response = call(exchange, apiPath.get(), query, body);
+                boolean isRead = exchange.getRequestMethod().equals("GET");
                 FieldFilter filter = FieldFilter.of(query.text("fieldSelector"));
-                UnaryOperator<JsonNode> form = form(exchange, at.get().kind().kind());
+                UnaryOperator<JsonNode> format =
+                        outputFormat(exchange, apiPath.get().kind().kind());
                 answer(
-                        reads ? answer.thenApply(found -> form.apply(filter.filtered(found))) : answer,
+                        isRead ? response.thenApply(found -> format.apply(filter.filtered(found))) : response,
                         exchange.getRequestMethod(),
                         reply);
             }
@@ -125,23 +126,26 @@ final class ApiHandler implements HttpHandler {
     }
 
     /** Handles discovery and namespace requests, which clients send first. Returns whether the request was handled. */
-    private boolean told(HttpExchange exchange, String path, ServedReply reply) throws IOException {
+    private boolean handleDiscovery(HttpExchange exchange, String path, ServedReply reply) throws IOException {
         Optional<JsonNode> discovery = ServedDiscovery.of(path);
         if (discovery.isPresent()) {
             reply.send(200, discovery.get());
             return true;
         }
-        Optional<String> namespace = ServedNamespaces.asked(path);
+        Optional<String> namespace = ServedNamespaces.requestedName(path);
         namespace.ifPresent(name -> answer(
-                inTime(() -> ServedNamespaces.of(cluster, name)).thenApply(form(exchange, "Namespace")), "GET", reply));
+                inSimulation(() -> ServedNamespaces.of(cluster, name)).thenApply(outputFormat(exchange, "Namespace")),
+                "GET",
+                reply));
         return namespace.isPresent();
     }
 
     /** Returns the conversion to the format that the client requested: plain objects or a Table. */
-    private UnaryOperator<JsonNode> form(HttpExchange exchange, String kind) {
-        boolean whole = "Object".equals(ListQuery.of(exchange.getRequestURI()).text("includeObject"));
-        return ServedTable.isWanted(exchange.getRequestHeaders().getFirst("Accept"))
-                ? found -> ServedTable.of(kind, found, served.time().now(), whole)
+    private UnaryOperator<JsonNode> outputFormat(HttpExchange exchange, String kind) {
+        boolean includeObject =
+                "Object".equals(ListQuery.of(exchange.getRequestURI()).text("includeObject"));
+        return ServedTable.isRequested(exchange.getRequestHeaders().getFirst("Accept"))
+                ? found -> ServedTable.of(kind, found, served.time().now(), includeObject)
                 : found -> found;
     }
 
@@ -151,23 +155,23 @@ final class ApiHandler implements HttpHandler {
         logs.forEach(LogFeed::end);
     }
 
-    private boolean mayEnter(HttpExchange exchange) {
+    private boolean isAuthenticated(HttpExchange exchange) {
         String given = exchange.getRequestHeaders().getFirst("Authorization");
-        byte[] wanted = ("Bearer " + served.token()).getBytes(StandardCharsets.UTF_8);
-        return given == null ? known : MessageDigest.isEqual(given.getBytes(StandardCharsets.UTF_8), wanted);
+        byte[] expected = ("Bearer " + served.token()).getBytes(StandardCharsets.UTF_8);
+        return given == null ? secretPath : MessageDigest.isEqual(given.getBytes(StandardCharsets.UTF_8), expected);
     }
 
     private <T extends HasMetadata> void watch(
-            Kind<T> kind, String namespace, ListQuery query, ServedReply reply, UnaryOperator<JsonNode> form) {
+            Kind<T> kind, String namespace, ListQuery query, ServedReply reply, UnaryOperator<JsonNode> format) {
         var selector = SelectorText.parse(query.text("labelSelector"));
-        Duration length = query.seconds("timeoutSeconds").orElse(LONGEST_WATCH);
-        EventFeed.Wish wish = new EventFeed.Wish(
-                query.flag("allowWatchBookmarks"), FieldFilter.of(query.text("fieldSelector")), form);
-        EventFeed<T> feed = new EventFeed<>(kind, reply, wish, served.time(), served.writing());
+        Duration length = query.seconds("timeoutSeconds").orElse(MAX_WATCH_DURATION);
+        EventFeed.Wish watchOptions = new EventFeed.Wish(
+                query.flag("allowWatchBookmarks"), FieldFilter.of(query.text("fieldSelector")), format);
+        EventFeed<T> feed = new EventFeed<>(kind, reply, watchOptions, served.time(), served.writeExecutor());
         String version = query.text("resourceVersion");
         served.time().run(() -> {
             feeds.add(feed);
-            feed.from(cluster.watch(kind, namespace, selector, version == null ? "0" : version, feed));
+            feed.setSource(cluster.watch(kind, namespace, selector, version == null ? "0" : version, feed));
             served.time().after(length, () -> {
                 feeds.remove(feed);
                 feed.end();
@@ -179,7 +183,7 @@ final class ApiHandler implements HttpHandler {
      * Streams the existing log and then new lines, like the real API server. Timestamps are required, because all our
      * clients request them.
      */
-    private void log(ApiPath at, ListQuery query, ServedReply reply) {
+    private void log(ApiPath apiPath, ListQuery query, ServedReply reply) {
         if (!query.flag("follow") || !query.flag("timestamps")) {
             throw new IllegalArgumentException("logs are only simulated with follow=true and timestamps=true");
         }
@@ -188,27 +192,27 @@ final class ApiHandler implements HttpHandler {
             throw new IllegalArgumentException("container: is required here");
         }
         LogSource source = new LogSource(
-                at.namespace(),
-                at.name(),
+                apiPath.namespace(),
+                apiPath.name(),
                 container,
                 Optional.ofNullable(query.text("sinceTime")).map(Instant::parse));
-        LogFeed feed = new LogFeed(reply, served.time(), served.writing(), logs::remove);
+        LogFeed feed = new LogFeed(reply, served.time(), served.writeExecutor(), logs::remove);
         served.time().run(() -> {
             logs.add(feed);
-            feed.from(cluster.log(source, feed));
+            feed.setSource(cluster.log(source, feed));
         });
     }
 
     /** A simulated container runs no programs, so only the pod and the container matter. */
-    private void exec(ApiPath at, ListQuery query, ServedReply reply) {
+    private void exec(ApiPath apiPath, ListQuery query, ServedReply reply) {
         String container = query.text("container");
         if (container == null || query.text("command") == null) {
             throw new IllegalArgumentException("container and command are required");
         }
-        PodCommand command =
-                new PodCommand(at.namespace(), at.name(), container, List.of(query.text("command")), 0, LONGEST_WATCH);
+        PodCommand command = new PodCommand(
+                apiPath.namespace(), apiPath.name(), container, List.of(query.text("command")), 0, MAX_WATCH_DURATION);
         respond(
-                inTime(() -> cluster.exec(command).thenApply(result -> WireTexts.success())),
+                inSimulation(() -> cluster.exec(command).thenApply(result -> WireTexts.success())),
                 reply,
                 success -> CommandSocket.sendSuccess(reply));
     }
@@ -223,12 +227,12 @@ final class ApiHandler implements HttpHandler {
     }
 
     private void respond(CompletableFuture<JsonNode> call, ServedReply reply, ResultSender sender) {
-        call.whenComplete((result, failure) -> served.writing().execute(() -> {
+        call.whenComplete((result, failure) -> served.writeExecutor().execute(() -> {
             try {
                 if (failure == null) {
                     sender.send(result);
                 } else if (Causes.of(failure) instanceof KubeException refusal) {
-                    reply.refuse(refusal);
+                    reply.sendError(refusal);
                 } else {
                     reply.send(500, WireTexts.failure(500, "InternalError", failure.toString()));
                 }
@@ -239,42 +243,45 @@ final class ApiHandler implements HttpHandler {
         }));
     }
 
-    private CompletableFuture<JsonNode> call(HttpExchange exchange, ApiPath at, ListQuery query, byte[] body) {
+    private CompletableFuture<JsonNode> call(HttpExchange exchange, ApiPath apiPath, ListQuery query, byte[] body) {
         String method = exchange.getRequestMethod();
         WriteOptions options = "All".equals(query.text("dryRun")) ? WriteOptions.DRY_RUN : WriteOptions.FOR_REAL;
-        String what = method
-                + (at.name() == null ? " all" : " one")
-                + (at.subresource().isEmpty() ? "" : " " + at.subresource());
-        return switch (what) {
-            case "GET one" -> inTime(() -> get(at.kind(), at));
+        String operation = method
+                + (apiPath.name() == null ? " all" : " one")
+                + (apiPath.subresource().isEmpty() ? "" : " " + apiPath.subresource());
+        return switch (operation) {
+            case "GET one" -> inSimulation(() -> get(apiPath.kind(), apiPath));
             case "GET all" -> {
                 var selector = SelectorText.parse(query.text("labelSelector"));
-                yield inTime(() -> cluster.list(at.kind(), at.namespace(), selector)
-                        .thenApply(listing -> WireTexts.list(at.kind(), listing)));
+                yield inSimulation(() -> cluster.list(apiPath.kind(), apiPath.namespace(), selector)
+                        .thenApply(listing -> WireTexts.list(apiPath.kind(), listing)));
             }
-            case "POST all" -> create(at.kind(), sent(exchange, at, query, body), options);
-            case "PUT one" -> update(at.kind(), sent(exchange, at, query, body), options);
+            case "POST all" -> create(apiPath.kind(), sent(exchange, apiPath, query, body), options);
+            case "PUT one" -> update(apiPath.kind(), sent(exchange, apiPath, query, body), options);
             case "PATCH one" -> {
                 Patch patch = new Patch(patchType(exchange), new String(body, StandardCharsets.UTF_8));
                 boolean strict = "Strict".equals(query.text("fieldValidation")) && !options.dryRun();
-                yield inTime(() -> strict ? strictly(at.kind(), at, patch) : patch(at.kind(), at, patch, options));
+                yield inSimulation(() -> strict
+                        ? patchStrictly(apiPath.kind(), apiPath, patch)
+                        : patch(apiPath.kind(), apiPath, patch, options));
             }
             case "PUT one scale", "PATCH one scale" -> {
                 int replicas = replicas(body);
-                yield inTime(() -> cluster.scale(at.kind(), at.namespace(), at.name(), replicas)
+                yield inSimulation(() -> cluster.scale(apiPath.kind(), apiPath.namespace(), apiPath.name(), replicas)
                         .thenApply(object -> WireTexts.scale(object, replicas)));
             }
             case "DELETE one" -> {
-                DeleteOptions how =
+                DeleteOptions deleteOptions =
                         ServedDeletion.options(body.length == 0 ? WireTexts.empty() : WireTexts.object(body));
-                yield inTime(() -> cluster.delete(at.kind(), at.namespace(), at.name(), how)
-                        .thenApply(nothing -> WireTexts.success()));
+                yield inSimulation(
+                        () -> cluster.delete(apiPath.kind(), apiPath.namespace(), apiPath.name(), deleteOptions)
+                                .thenApply(nothing -> WireTexts.success()));
             }
             case "POST one eviction" -> {
                 DeleteOptions how =
                         ServedDeletion.options(WireTexts.object(body).path("deleteOptions"));
-                yield inTime(
-                        () -> cluster.evict(at.namespace(), at.name(), how).thenApply(nothing -> WireTexts.success()));
+                yield inSimulation(() -> cluster.evict(apiPath.namespace(), apiPath.name(), how)
+                        .thenApply(nothing -> WireTexts.success()));
             }
             default ->
                 throw new UnsupportedOperationException(
@@ -282,36 +289,38 @@ final class ApiHandler implements HttpHandler {
         };
     }
 
-    private <T extends HasMetadata> CompletableFuture<JsonNode> get(Kind<T> kind, ApiPath at) {
-        return cluster.get(kind, at.namespace(), at.name()).thenApply(WireTexts::tree);
+    private <T extends HasMetadata> CompletableFuture<JsonNode> get(Kind<T> kind, ApiPath apiPath) {
+        return cluster.get(kind, apiPath.namespace(), apiPath.name()).thenApply(WireTexts::tree);
     }
 
     private <T extends HasMetadata> CompletableFuture<JsonNode> create(
             Kind<T> kind, SentObject sent, WriteOptions options) {
         T object = sent.as(kind);
-        return inTime(() -> cluster.create(kind, object, options).thenApply(WireTexts::tree));
+        return inSimulation(() -> cluster.create(kind, object, options).thenApply(WireTexts::tree));
     }
 
     private <T extends HasMetadata> CompletableFuture<JsonNode> update(
             Kind<T> kind, SentObject sent, WriteOptions options) {
         T object = sent.as(kind);
         // A PUT does not include the object that the client read, but its resourceVersion still detects conflicts.
-        return inTime(() -> cluster.update(kind, object, object, options).thenApply(WireTexts::tree));
+        return inSimulation(() -> cluster.update(kind, object, object, options).thenApply(WireTexts::tree));
     }
 
     private <T extends HasMetadata> CompletableFuture<JsonNode> patch(
-            Kind<T> kind, ApiPath at, Patch patch, WriteOptions options) {
-        return cluster.patch(kind, at.namespace(), at.name(), patch, options).thenApply(WireTexts::tree);
+            Kind<T> kind, ApiPath apiPath, Patch patch, WriteOptions options) {
+        return cluster.patch(kind, apiPath.namespace(), apiPath.name(), patch, options)
+                .thenApply(WireTexts::tree);
     }
 
     /** Applies a patch with strict field validation. The preceding dry run rejects unknown fields. */
-    private <T extends HasMetadata> CompletableFuture<JsonNode> strictly(Kind<T> kind, ApiPath at, Patch patch) {
-        return patch(kind, at, patch, WriteOptions.DRY_RUN)
-                .thenCompose(fine -> patch(kind, at, patch, WriteOptions.FOR_REAL));
+    private <T extends HasMetadata> CompletableFuture<JsonNode> patchStrictly(
+            Kind<T> kind, ApiPath apiPath, Patch patch) {
+        return patch(kind, apiPath, patch, WriteOptions.DRY_RUN)
+                .thenCompose(fine -> patch(kind, apiPath, patch, WriteOptions.FOR_REAL));
     }
 
-    private static SentObject sent(HttpExchange exchange, ApiPath at, ListQuery query, byte[] body) {
-        ObjectNode object = placed(at, body);
+    private static SentObject sent(HttpExchange exchange, ApiPath apiPath, ListQuery query, byte[] body) {
+        ObjectNode object = withPathMetadata(apiPath, body);
         return new SentObject(
                 object,
                 WireTexts.duplicates(body),
@@ -323,21 +332,21 @@ final class ApiHandler implements HttpHandler {
      * Parses the body and sets the name and namespace from the path. The body may omit them but must not contradict
      * them.
      */
-    private static ObjectNode placed(ApiPath at, byte[] body) {
+    private static ObjectNode withPathMetadata(ApiPath apiPath, byte[] body) {
         ObjectNode object = WireTexts.object(body);
         ObjectNode meta = object.withObjectProperty("metadata");
-        place(meta, "namespace", at.namespace());
-        place(meta, "name", at.name());
+        setFromPath(meta, "namespace", apiPath.namespace());
+        setFromPath(meta, "name", apiPath.name());
         return object;
     }
 
-    private static void place(ObjectNode meta, String key, String wanted) {
-        if (wanted != null && meta.hasNonNull(key) && !meta.get(key).asText().equals(wanted)) {
+    private static void setFromPath(ObjectNode meta, String key, String expected) {
+        if (expected != null && meta.hasNonNull(key) && !meta.get(key).asText().equals(expected)) {
             throw new IllegalArgumentException(
                     "the " + key + " of the provided object does not match the " + key + " sent on the request");
         }
-        if (wanted != null) {
-            meta.put(key, wanted);
+        if (expected != null) {
+            meta.put(key, expected);
         }
     }
 
@@ -360,15 +369,15 @@ final class ApiHandler implements HttpHandler {
     }
 
     /** Runs a call on the simulation thread and unwraps the cause of a failure. */
-    private CompletableFuture<JsonNode> inTime(Supplier<CompletableFuture<? extends JsonNode>> call) {
-        CompletableFuture<JsonNode> answer = new CompletableFuture<>();
+    private CompletableFuture<JsonNode> inSimulation(Supplier<CompletableFuture<? extends JsonNode>> call) {
+        CompletableFuture<JsonNode> response = new CompletableFuture<>();
         served.time().run(() -> call.get().whenComplete((result, failure) -> {
             if (failure == null) {
-                answer.complete(result);
+                response.complete(result);
             } else {
-                answer.completeExceptionally(Causes.of(failure));
+                response.completeExceptionally(Causes.of(failure));
             }
         }));
-        return answer;
+        return response;
     }
 }

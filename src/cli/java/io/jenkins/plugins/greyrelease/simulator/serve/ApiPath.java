@@ -24,28 +24,28 @@ record ApiPath(Kind<?> kind, String namespace, String name, String subresource) 
      * cart in namespace shop.
      */
     static Optional<ApiPath> of(String rawPath) {
-        Deque<String> left = new ArrayDeque<>();
+        Deque<String> segments = new ArrayDeque<>();
         for (String segment : rawPath.split("/")) {
             if (!segment.isEmpty()) {
-                left.add(URLDecoder.decode(segment, StandardCharsets.UTF_8));
+                segments.add(URLDecoder.decode(segment, StandardCharsets.UTF_8));
             }
         }
-        String root = left.isEmpty() ? "" : left.remove();
-        if (!root.equals("api") && !root.equals("apis") || left.size() < (root.equals("api") ? 2 : 3)) {
+        String root = segments.isEmpty() ? "" : segments.remove();
+        if (!root.equals("api") && !root.equals("apis") || segments.size() < (root.equals("api") ? 2 : 3)) {
             return Optional.empty();
         }
-        String group = root.equals("api") ? "" : left.remove();
-        String version = left.remove();
+        String group = root.equals("api") ? "" : segments.remove();
+        String version = segments.remove();
         String namespace = null;
-        if (left.peek().equals("namespaces") && left.size() >= 3) {
-            left.remove();
-            namespace = left.remove();
+        if (segments.peek().equals("namespaces") && segments.size() >= 3) {
+            segments.remove();
+            namespace = segments.remove();
         }
-        String plural = left.remove();
-        String name = left.poll();
-        String subresource = left.isEmpty() ? "" : left.remove();
+        String plural = segments.remove();
+        String name = segments.poll();
+        String subresource = segments.isEmpty() ? "" : segments.remove();
         String inside = namespace;
-        return left.isEmpty()
+        return segments.isEmpty()
                 ? KnownKinds.served(group, version, plural).map(kind -> new ApiPath(kind, inside, name, subresource))
                 : Optional.empty();
     }

@@ -43,10 +43,10 @@ final class DuplicateFields {
         if (at.inRoot()) {
             return "";
         }
-        String above = path(at.getParent());
+        String parentPath = path(at.getParent());
         if (at.inArray()) {
-            return above + "[" + at.getCurrentIndex() + "]";
+            return parentPath + "[" + at.getCurrentIndex() + "]";
         }
-        return above.isEmpty() ? at.getCurrentName() : above + "." + at.getCurrentName();
+        return parentPath.isEmpty() ? at.getCurrentName() : parentPath + "." + at.getCurrentName();
     }
 }

@@ -11,40 +11,40 @@ import java.util.function.UnaryOperator;
 /** Streams a watch to the client, one line for each event, in order. */
 final class EventFeed<T> extends WatchFeed implements WatchListener<T> {
     private final Kind<?> kind;
-    private final Wish wish;
-    private boolean taken;
+    private final Wish options;
+    private boolean accepted;
 
     /**
      * The watch options that the client requested.
      *
      * @param form converts objects to the requested format
      */
-    record Wish(boolean bookmarks, FieldFilter filter, UnaryOperator<JsonNode> form) {}
+    record Wish(boolean bookmarks, FieldFilter filter, UnaryOperator<JsonNode> format) {}
 
-    /** @param writing an executor on which writes may block */
-    EventFeed(Kind<?> kind, ServedReply reply, Wish wish, RealTime time, Executor writing) {
-        super(reply, time, writing);
+    /** @param writeExecutor an executor on which writes may block */
+    EventFeed(Kind<?> kind, ServedReply reply, Wish options, RealTime time, Executor writeExecutor) {
+        super(reply, time, writeExecutor);
         this.kind = kind;
-        this.wish = wish;
+        this.options = options;
     }
 
     @Override
     public void opened() {
-        taken = true;
-        write(ServedReply::begin);
+        accepted = true;
+        write(ServedReply::start);
     }
 
     @Override
     public void event(Type type, T object) {
         JsonNode tree = WireTexts.tree(object);
-        if (wish.filter().passes(tree)) {
-            line(type.name(), wish.form().apply(tree));
+        if (options.filter().matches(tree)) {
+            line(type.name(), options.format().apply(tree));
         }
     }
 
     @Override
     public void bookmark(String resourceVersion) {
-        if (wish.bookmarks()) {
+        if (options.bookmarks()) {
             ObjectNode object = WireTexts.empty().put("kind", kind.kind()).put("apiVersion", kind.apiVersion());
             object.putObject("metadata").put("resourceVersion", resourceVersion);
             line("BOOKMARK", object);
@@ -53,8 +53,8 @@ final class EventFeed<T> extends WatchFeed implements WatchListener<T> {
 
     @Override
     public void closed(KubeException cause) {
-        if (!taken) {
-            write(reply -> reply.refuse(cause));
+        if (!accepted) {
+            write(reply -> reply.sendError(cause));
         } else if (cause.status() > 0) {
             line("ERROR", WireTexts.failure(cause));
         }

@@ -27,7 +27,7 @@ record FieldFilter(List<Term> terms) {
         return new FieldFilter(terms);
     }
 
-    boolean passes(JsonNode object) {
+    boolean matches(JsonNode object) {
         return terms.stream()
                 .allMatch(term -> object.at(term.pointer()).asText().equals(term.value()) == term.equal());
     }
@@ -39,7 +39,7 @@ record FieldFilter(List<Term> terms) {
         }
         ArrayNode kept = WireTexts.empty().putArray("items");
         list.path("items").forEach(item -> {
-            if (passes(item)) {
+            if (matches(item)) {
                 kept.add(item);
             }
         });

@@ -15,10 +15,10 @@ final class KubeconfigText {
     /** Returns a kubeconfig with one context for each cluster. The first is the current context. */
     static String of(List<String> clusters, UnaryOperator<String> url, String token) {
         ObjectNode config = WireTexts.empty().put("apiVersion", "v1").put("kind", "Config");
-        ArrayNode places = config.putArray("clusters");
+        ArrayNode clusterEntries = config.putArray("clusters");
         ArrayNode contexts = config.putArray("contexts");
         for (String name : clusters) {
-            places.addObject().put("name", name).putObject("cluster").put("server", url.apply(name));
+            clusterEntries.addObject().put("name", name).putObject("cluster").put("server", url.apply(name));
             contexts.addObject()
                     .put("name", name)
                     .putObject("context")

@@ -9,45 +9,45 @@ import java.util.function.Consumer;
 
 /** Streams a container log to the client. */
 final class LogFeed extends WatchFeed implements LogListener {
-    private final Consumer<LogFeed> forget;
-    private boolean begun;
+    private final Consumer<LogFeed> onEnd;
+    private boolean started;
 
-    /** @param writing an executor on which writes may block */
-    LogFeed(ServedReply reply, RealTime time, Executor writing, Consumer<LogFeed> forget) {
-        super(reply, time, writing);
-        this.forget = forget;
+    /** @param writeExecutor an executor on which writes may block */
+    LogFeed(ServedReply reply, RealTime time, Executor writeExecutor, Consumer<LogFeed> onEnd) {
+        super(reply, time, writeExecutor);
+        this.onEnd = onEnd;
     }
 
     @Override
     void ended() {
-        forget.accept(this);
+        onEnd.accept(this);
     }
 
     @Override
     public void opened() {
-        begin();
+        start();
     }
 
     @Override
     public void line(Instant at, String text) {
-        begin();
+        start();
         write(reply -> reply.text(at + " " + text + "\n"));
     }
 
     @Override
     public void closed(Optional<KubeException> cause) {
-        if (!begun && cause.isPresent()) {
-            write(reply -> reply.refuse(cause.get()));
+        if (!started && cause.isPresent()) {
+            write(reply -> reply.sendError(cause.get()));
         } else {
-            begin();
+            start();
         }
         end();
     }
 
-    private void begin() {
-        if (!begun) {
-            begun = true;
-            write(ServedReply::begin);
+    private void start() {
+        if (!started) {
+            started = true;
+            write(ServedReply::start);
         }
     }
 }

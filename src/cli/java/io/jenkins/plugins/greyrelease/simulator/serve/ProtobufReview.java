@@ -39,13 +39,13 @@ final class ProtobufReview {
         byte[] none = {};
         byte[] review =
                 fields(Arrays.copyOfRange(body, MAGIC.length, body.length)).getOrDefault(RAW, none);
-        Map<Integer, byte[]> wanted =
+        Map<Integer, byte[]> resourceAttributes =
                 fields(fields(fields(review).getOrDefault(SPEC, none)).getOrDefault(RESOURCE, none));
         ObjectNode node = WireTexts.empty()
                 .put("kind", Kind.SELF_SUBJECT_ACCESS_REVIEW.kind())
                 .put("apiVersion", Kind.SELF_SUBJECT_ACCESS_REVIEW.apiVersion());
         ObjectNode attributes = node.putObject("spec").putObject("resourceAttributes");
-        wanted.forEach((number, value) -> {
+        resourceAttributes.forEach((number, value) -> {
             if (number <= ATTRIBUTES.size()) {
                 attributes.put(ATTRIBUTES.get(number - 1), new String(value, StandardCharsets.UTF_8));
             }
@@ -61,8 +61,8 @@ final class ProtobufReview {
         Map<Integer, byte[]> fields = new HashMap<>();
         int[] at = {0};
         while (at[0] < message.length) {
-            int tag = number(message, at);
-            int value = number(message, at);
+            int tag = readVarint(message, at);
+            int value = readVarint(message, at);
             if ((tag & 7) == 2) {
                 if (value < 0 || value > message.length - at[0]) {
                     throw new IllegalArgumentException("the protobuf ends too early");
@@ -76,7 +76,7 @@ final class ProtobufReview {
         return fields;
     }
 
-    private static int number(byte[] message, int[] at) {
+    private static int readVarint(byte[] message, int[] at) {
         int value = 0;
         for (int shift = 0; at[0] < message.length; shift += 7) {
             byte next = message[at[0]++];

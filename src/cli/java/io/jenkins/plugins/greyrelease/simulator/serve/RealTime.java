@@ -21,7 +21,7 @@ final class RealTime {
     private final Duration startedLive;
     private final Duration startedVirtual;
     private final Instant startedAt;
-    private Scheduler.Timer wake = () -> {};
+    private Scheduler.Timer wakeUpTimer = () -> {};
     private boolean closed;
 
     /**
@@ -53,7 +53,7 @@ final class RealTime {
                 task.run();
             } finally {
                 catchUp();
-                sleep();
+                scheduleWakeUp();
             }
         });
     }
@@ -64,11 +64,11 @@ final class RealTime {
     }
 
     /** Stops the clock and then runs the callback. Safe to call more than once. */
-    void stop(Runnable then) {
+    void stop(Runnable onStopped) {
         serial.execute(() -> {
             closed = true;
-            wake.cancel();
-            then.run();
+            wakeUpTimer.cancel();
+            onStopped.run();
         });
     }
 
@@ -79,12 +79,12 @@ final class RealTime {
         }
     }
 
-    private void sleep() {
-        wake.cancel();
+    private void scheduleWakeUp() {
+        wakeUpTimer.cancel();
         time.next().ifPresent(due -> {
             double nanos = Math.max(0, due.minus(virtualNow()).toNanos()) / pace;
             // Wake slightly late, because an early wake-up would find nothing due.
-            wake = live.after(Duration.ofNanos((long) Math.ceil(nanos)).plusNanos(1000), () -> run(() -> {}));
+            wakeUpTimer = live.after(Duration.ofNanos((long) Math.ceil(nanos)).plusNanos(1000), () -> run(() -> {}));
         });
     }
 

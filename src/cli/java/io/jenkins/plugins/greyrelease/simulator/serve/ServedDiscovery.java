@@ -18,7 +18,7 @@ import java.util.TreeSet;
  * in {@code pkg/registry}).
  */
 final class ServedDiscovery {
-    private static final Map<String, String> SHORT = Map.ofEntries(
+    private static final Map<String, String> SHORT_NAMES = Map.ofEntries(
             Map.entry("deployments", "deploy"),
             Map.entry("replicasets", "rs"),
             Map.entry("statefulsets", "sts"),
@@ -39,7 +39,8 @@ final class ServedDiscovery {
             Map.entry("poddisruptionbudgets", "pdb"),
             Map.entry("networkpolicies", "netpol"),
             Map.entry("namespaces", "ns"));
-    private static final List<String> STORED = List.of("create", "delete", "get", "list", "patch", "update", "watch");
+    private static final List<String> STORED_KIND_VERBS =
+            List.of("create", "delete", "get", "list", "patch", "update", "watch");
 
     private ServedDiscovery() {}
 
@@ -108,7 +109,7 @@ final class ServedDiscovery {
                 .put("groupVersion", kinds.get(0).apiVersion());
         ArrayNode resources = node.putArray("resources");
         kinds.forEach(kind -> resource(resources.addObject(), kind.plural(), kind.kind(), kind.namespaced())
-                .set("verbs", verbs(KnownKinds.stored().contains(kind) ? STORED : made(kind))));
+                .set("verbs", verbs(KnownKinds.stored().contains(kind) ? STORED_KIND_VERBS : virtualKindVerbs(kind))));
         if (group.isEmpty()) {
             resource(resources.addObject(), ServedNamespaces.PLURAL, "Namespace", false)
                     .set("verbs", verbs(List.of("get", "list")));
@@ -116,7 +117,7 @@ final class ServedDiscovery {
         return Optional.of(node);
     }
 
-    private static List<String> made(Kind<?> kind) {
+    private static List<String> virtualKindVerbs(Kind<?> kind) {
         return kind.equals(Kind.POD_METRICS) ? List.of("get", "list") : List.of("create");
     }
 
@@ -125,8 +126,8 @@ final class ServedDiscovery {
                 .put("singularName", kind.toLowerCase(Locale.ROOT))
                 .put("namespaced", namespaced)
                 .put("kind", kind);
-        if (SHORT.containsKey(plural) && !kind.equals(Kind.POD_METRICS.kind())) {
-            node.putArray("shortNames").add(SHORT.get(plural));
+        if (SHORT_NAMES.containsKey(plural) && !kind.equals(Kind.POD_METRICS.kind())) {
+            node.putArray("shortNames").add(SHORT_NAMES.get(plural));
         }
         return node;
     }

@@ -31,9 +31,9 @@ import java.util.regex.Pattern;
  */
 public final class ServedFleet implements AutoCloseable {
     /** The limit is high because all clusters share one server. */
-    private static final int CONNECTIONS = 10_000;
+    private static final int MAX_CONNECTIONS = 10_000;
 
-    private static final int STAND_STILL_SECONDS = 5;
+    private static final int STOP_TIMEOUT_SECONDS = 5;
     private static final Pattern LOOPBACK_URL =
             Pattern.compile("http://(?<host>127\\.0\\.0\\.1):(?<port>[1-9]\\d{0,4})(/.*)?");
 
@@ -77,9 +77,9 @@ public final class ServedFleet implements AutoCloseable {
         this.onError = onError;
         // Java reads this property once, when it creates its first server. By default it keeps 200 idle connections and
         // closes any others without notice, so that the client's next write fails. A fleet of 40 clusters needs more.
-        System.getProperties().putIfAbsent("sun.net.httpserver.maxIdleConnections", Integer.toString(CONNECTIONS));
-        server =
-                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), options.port()), CONNECTIONS);
+        System.getProperties().putIfAbsent("sun.net.httpserver.maxIdleConnections", Integer.toString(MAX_CONNECTIONS));
+        server = HttpServer.create(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), options.port()), MAX_CONNECTIONS);
         threads = new ThreadPoolExecutor(0, Integer.MAX_VALUE, 30, TimeUnit.SECONDS, new SynchronousQueue<>(), work -> {
             Thread thread = new Thread(work, "grey-release-serve");
             thread.setDaemon(true);
@@ -96,7 +96,7 @@ public final class ServedFleet implements AutoCloseable {
             ApiHandler.Served served = new ApiHandler.Served(realTime, version, token, threads);
             names.add(cluster.name());
             serve(new ApiHandler(cluster.port(), root, false, served), root);
-            serve(new ApiHandler(cluster.port(), secret() + root, true, served), secret() + root);
+            serve(new ApiHandler(cluster.port(), secretPath() + root, true, served), secretPath() + root);
         }
         server.start();
     }
@@ -134,23 +134,23 @@ public final class ServedFleet implements AutoCloseable {
     }
 
     /** Returns an unguessable path prefix, which is needed because {@code kubectl} sends no token over plain HTTP. */
-    private String secret() {
+    private String secretPath() {
         return "/" + Hashes.sha256("path " + token).substring(0, 24);
     }
 
     /** Returns the URL of a cluster's API server. */
     public String url(String cluster) {
-        return address() + "/" + cluster;
+        return baseUrl() + "/" + cluster;
     }
 
-    private String address() {
+    private String baseUrl() {
         InetSocketAddress address = server.getAddress();
         return "http://" + address.getAddress().getHostAddress() + ":" + address.getPort();
     }
 
     /** Returns a kubeconfig with one context for each cluster, named after the cluster. */
     public String kubeconfig() {
-        return KubeconfigText.of(names, cluster -> address() + secret() + "/" + cluster, token);
+        return KubeconfigText.of(names, cluster -> baseUrl() + secretPath() + "/" + cluster, token);
     }
 
     /** Runs a task in the simulation at the current virtual time. */
@@ -161,11 +161,11 @@ public final class ServedFleet implements AutoCloseable {
     /** Ends all watches, waits briefly for the simulation to stop, and stops the server. */
     @Override
     public void close() {
-        CompletableFuture<Void> still = new CompletableFuture<>();
+        CompletableFuture<Void> stopped = new CompletableFuture<>();
         realTime.run(() -> handlers.forEach(ApiHandler::close));
-        realTime.stop(() -> still.complete(null));
+        realTime.stop(() -> stopped.complete(null));
         try {
-            still.get(STAND_STILL_SECONDS, TimeUnit.SECONDS);
+            stopped.get(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (TimeoutException | ExecutionException e) {
             onError.accept(new IllegalStateException("the simulation does not stop", e));
         } catch (InterruptedException e) {

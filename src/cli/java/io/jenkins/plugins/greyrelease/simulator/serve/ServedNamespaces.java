@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 final class ServedNamespaces {
     static final String PLURAL = "namespaces";
     private static final String PATH = "/api/v1/" + PLURAL;
-    private static final List<Kind<? extends HasMetadata>> SEEN =
+    private static final List<Kind<? extends HasMetadata>> SCANNED_KINDS =
             List.of(Kind.DEPLOYMENT, Kind.POD, Kind.CONFIG_MAP, Kind.SERVICE);
 
     private ServedNamespaces() {}
@@ -25,7 +25,7 @@ final class ServedNamespaces {
      * Returns the namespace name in the path, an empty string for the list path, or an empty Optional for any other
      * path.
      */
-    static Optional<String> asked(String path) {
+    static Optional<String> requestedName(String path) {
         if (path.equals(PATH)) {
             return Optional.of("");
         }
@@ -38,7 +38,8 @@ final class ServedNamespaces {
             return CompletableFuture.completedFuture(
                     namespace(name).put("kind", "Namespace").put("apiVersion", "v1"));
         }
-        return Futures.all(SEEN.stream().map(kind -> names(cluster, kind)).toList())
+        return Futures.all(
+                        SCANNED_KINDS.stream().map(kind -> names(cluster, kind)).toList())
                 .thenApply(all -> {
                     TreeSet<String> names = new TreeSet<>(List.of("default"));
                     all.forEach(names::addAll);

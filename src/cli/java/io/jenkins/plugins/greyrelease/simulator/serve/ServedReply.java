@@ -27,7 +27,7 @@ final class ServedReply {
     }
 
     /** Sends an error status. For a simulated network failure, closes the connection without a response. */
-    void refuse(KubeException failure) throws IOException {
+    void sendError(KubeException failure) throws IOException {
         if (failure.status() == 0) {
             exchange.close();
             return;
@@ -45,7 +45,7 @@ final class ServedReply {
     }
 
     /** Starts a streaming response. */
-    void begin() throws IOException {
+    void start() throws IOException {
         exchange.getResponseHeaders().set("Content-Type", JSON);
         exchange.sendResponseHeaders(200, 0);
         exchange.getResponseBody().flush();

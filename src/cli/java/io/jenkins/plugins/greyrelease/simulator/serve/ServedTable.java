@@ -30,7 +30,7 @@ final class ServedTable {
         }
     }
 
-    private static final List<Column> TEMPLATE = List.of(
+    private static final List<Column> TEMPLATE_COLUMNS = List.of(
             Column.wide("Containers", object -> containers(object, "name")),
             Column.wide("Images", object -> containers(object, "image")),
             Column.wide("Selector", object -> labels(object.at("/spec/selector/matchLabels"))));
@@ -77,7 +77,7 @@ final class ServedTable {
     private ServedTable() {}
 
     /** Whether the Accept header requests a Table instead of plain objects. */
-    static boolean isWanted(String accept) {
+    static boolean isRequested(String accept) {
         return accept != null && accept.contains("as=Table") && (accept.contains("v=v1;") || accept.contains("v=v1,"));
     }
 
@@ -85,13 +85,13 @@ final class ServedTable {
      * Converts an object or a list to a Table.
      *
      * @param now the cluster's current time
-     * @param whole whether rows include the full objects instead of only their metadata
+     * @param includeObject whether rows include the full objects instead of only their metadata
      */
-    static ObjectNode of(String kind, JsonNode answer, Instant now, boolean whole) {
+    static ObjectNode of(String kind, JsonNode response, Instant now, boolean includeObject) {
         List<Column> columns = columns(kind, now);
         ObjectNode table = WireTexts.empty().put("kind", "Table").put("apiVersion", "meta.k8s.io/v1");
         ObjectNode meta = table.putObject("metadata");
-        String version = answer.at("/metadata/resourceVersion").asText();
+        String version = response.at("/metadata/resourceVersion").asText();
         if (!version.isEmpty()) {
             meta.put("resourceVersion", version);
         }
@@ -104,12 +104,12 @@ final class ServedTable {
                 .put("description", "")
                 .put("priority", column.wide() ? 1 : 0));
         ArrayNode rows = table.putArray("rows");
-        Iterable<JsonNode> objects = answer.has("items") ? answer.path("items") : List.of(answer);
+        Iterable<JsonNode> objects = response.has("items") ? response.path("items") : List.of(response);
         objects.forEach(object -> {
             ObjectNode row = rows.addObject();
             ArrayNode cells = row.putArray("cells");
             columns.forEach(column -> cells.addPOJO(column.cell().apply(object)));
-            row.set("object", whole ? object : metadata(object));
+            row.set("object", includeObject ? object : metadata(object));
         });
         return table;
     }
@@ -128,7 +128,7 @@ final class ServedTable {
         all.add(Column.of("Age", object -> age(object, now)));
         own.stream().filter(Column::wide).forEach(all::add);
         if (kind.equals("Deployment") || kind.equals("ReplicaSet")) {
-            all.addAll(TEMPLATE);
+            all.addAll(TEMPLATE_COLUMNS);
         }
         return all;
     }
@@ -142,12 +142,12 @@ final class ServedTable {
         return text.isEmpty() ? NONE : text;
     }
 
-    private static List<JsonNode> each(JsonNode array) {
+    private static List<JsonNode> elements(JsonNode array) {
         return StreamSupport.stream(array.spliterator(), false).toList();
     }
 
     private static String containers(JsonNode object, String field) {
-        return each(object.at("/spec/template/spec/containers")).stream()
+        return elements(object.at("/spec/template/spec/containers")).stream()
                 .map(container -> container.path(field).asText())
                 .collect(Collectors.joining(","));
     }
@@ -160,7 +160,7 @@ final class ServedTable {
     }
 
     private static String ports(JsonNode service) {
-        String all = each(service.at("/spec/ports")).stream()
+        String all = elements(service.at("/spec/ports")).stream()
                 .map(port ->
                         port.path("port").asText() + "/" + port.path("protocol").asText("TCP"))
                 .collect(Collectors.joining(","));
@@ -168,7 +168,7 @@ final class ServedTable {
     }
 
     private static String node(JsonNode node) {
-        boolean ready = each(node.at("/status/conditions")).stream()
+        boolean ready = elements(node.at("/status/conditions")).stream()
                 .anyMatch(condition -> condition.path("type").asText().equals("Ready")
                         && condition.path("status").asText().equals("True"));
         return (ready ? "Ready" : "NotReady")
@@ -176,7 +176,7 @@ final class ServedTable {
     }
 
     private static String ready(JsonNode pod) {
-        List<JsonNode> containers = each(pod.at("/status/containerStatuses"));
+        List<JsonNode> containers = elements(pod.at("/status/containerStatuses"));
         long ready = containers.stream()
                 .filter(container -> container.path("ready").asBoolean())
                 .count();
@@ -184,7 +184,7 @@ final class ServedTable {
     }
 
     private static int restarts(JsonNode pod) {
-        return each(pod.at("/status/containerStatuses")).stream()
+        return elements(pod.at("/status/containerStatuses")).stream()
                 .mapToInt(container -> container.path("restartCount").asInt())
                 .sum();
     }
@@ -196,10 +196,10 @@ final class ServedTable {
         }
         String reason = pod.at("/status/reason").asText();
         String status = reason.isEmpty() ? text(pod, "/status/phase") : reason;
-        for (JsonNode container : each(pod.at("/status/containerStatuses"))) {
-            String why = container.at("/state/waiting/reason").asText()
+        for (JsonNode container : elements(pod.at("/status/containerStatuses"))) {
+            String containerReason = container.at("/state/waiting/reason").asText()
                     + container.at("/state/terminated/reason").asText();
-            status = why.isEmpty() ? status : why;
+            status = containerReason.isEmpty() ? status : containerReason;
         }
         return status;
     }
@@ -223,7 +223,7 @@ final class ServedTable {
         } else if (age.toHours() < 48) {
             return age.toHours() + "h";
         }
-        boolean few = age.toDays() < 8 && age.toHoursPart() > 0;
-        return age.toDays() + "d" + (few ? age.toHoursPart() + "h" : "");
+        boolean showHours = age.toDays() < 8 && age.toHoursPart() > 0;
+        return age.toDays() + "d" + (showHours ? age.toHoursPart() + "h" : "");
     }
 }

@@ -12,16 +12,16 @@ import java.util.concurrent.Executor;
 abstract class WatchFeed {
     private final ServedReply reply;
     private final RealTime time;
-    private final Executor writing;
+    private final Executor writeExecutor;
     private Watch source = () -> {};
-    private boolean over;
+    private boolean finished;
 
-    /** @param writing an executor on which writes may block */
-    WatchFeed(ServedReply reply, RealTime time, Executor writing) {
+    /** @param writeExecutor an executor on which writes may block */
+    WatchFeed(ServedReply reply, RealTime time, Executor writeExecutor) {
         this.reply = reply;
         this.time = time;
         // I/O errors are handled in write().
-        this.writing = new SerialExecutor(writing, e -> reply.end());
+        this.writeExecutor = new SerialExecutor(writeExecutor, e -> reply.end());
     }
 
     /** A write to the response. */
@@ -30,33 +30,33 @@ abstract class WatchFeed {
     }
 
     /** Sets the watch that feeds this response. Must be called on the simulation thread. */
-    final void from(Watch newSource) {
+    final void setSource(Watch newSource) {
         source = newSource;
-        if (over) {
+        if (finished) {
             source.close();
         }
     }
 
     /** Ends the response after a timeout or when the server stops. Must be called on the simulation thread. */
     final void end() {
-        if (!over) {
-            over = true;
+        if (!finished) {
+            finished = true;
             source.close();
             ended();
-            writing.execute(reply::end);
+            writeExecutor.execute(reply::end);
         }
     }
 
     /** Called once when the response has ended. */
     void ended() {}
 
-    final void write(Writing what) {
-        if (over) {
+    final void write(Writing action) {
+        if (finished) {
             return;
         }
-        writing.execute(() -> {
+        writeExecutor.execute(() -> {
             try {
-                what.write(reply);
+                action.write(reply);
             } catch (IOException e) {
                 // The client has disconnected.
                 time.run(this::end);

@@ -50,28 +50,28 @@ public final class FakeNetwork extends AsyncClient {
 
     @Override
     public <T> CompletableFuture<HttpResponse<T>> sendAsync(HttpRequest request, BodyHandler<T> handler) {
-        CompletableFuture<HttpResponse<T>> answer = new CompletableFuture<>();
+        CompletableFuture<HttpResponse<T>> response = new CompletableFuture<>();
         Function<HttpCall, HttpReply> site = at(request);
         if (site == null) {
-            scheduler.execute(() -> answer.completeExceptionally(
+            scheduler.execute(() -> response.completeExceptionally(
                     new ConnectException("nobody listens at " + request.uri().getRawAuthority())));
-            return answer;
+            return response;
         }
         SentBody.collect(request.bodyPublisher()).whenComplete((body, failure) -> {
             if (failure != null) {
-                answer.completeExceptionally(failure);
+                response.completeExceptionally(failure);
                 return;
             }
             HttpCall call = HttpCall.of("", request, body);
             scheduler.after(SPEED.delay(), () -> {
                 HttpReply reply = site.apply(call);
                 if (reply.status() == 0) {
-                    answer.completeExceptionally(new IOException("the connection broke before an answer came"));
+                    response.completeExceptionally(new IOException("the connection broke before an answer came"));
                 } else {
-                    new ReceivedBody<T>(request, reply, scheduler, SPEED).answer(handler, answer);
+                    new ReceivedBody<T>(request, reply, scheduler, SPEED).respond(handler, response);
                 }
             });
         });
-        return answer;
+        return response;
     }
 }

@@ -24,7 +24,7 @@ import java.util.TreeSet;
  */
 public final class PodLoads {
     /** The minimum load of a pod that is the target of a header, cookie or query parameter rule. */
-    private static final double MATCHED = 0.1;
+    private static final double MIN_MATCHED_LOAD = 0.1;
 
     private static final String RELEASE = "grey-release/release";
     private static final String TRACK = "grey-release/track";
@@ -105,7 +105,7 @@ public final class PodLoads {
                                 / share.pods().size(),
                         Double::sum)));
         shares.stream().filter(SimulatedGateway.Share::isApart).forEach(share -> share.pods()
-                .forEach(pod -> byPod.merge(pod, MATCHED, Math::max)));
+                .forEach(pod -> byPod.merge(pod, MIN_MATCHED_LOAD, Math::max)));
         return byPod;
     }
 

@@ -19,7 +19,7 @@ final class PodTraffic {
     /** Requests per second that each pod serves. */
     static final int RATE = 10;
 
-    private static final double ERRORS = 0.05;
+    private static final double ERROR_RATE = 0.05;
 
     private final Scheduler time;
     private final MonitoredPods pods;
@@ -36,9 +36,9 @@ final class PodTraffic {
         this.newImages = Set.copyOf(newImages);
     }
 
-    /** Sets whether the new version fails a fraction ({@link #ERRORS}) of its requests. */
-    void errors(boolean are) {
-        errors = are;
+    /** Sets whether the new version fails a fraction ({@link #ERROR_RATE}) of its requests. */
+    void errors(boolean enabled) {
+        errors = enabled;
     }
 
     /** The simulated time. */
@@ -51,8 +51,8 @@ final class PodTraffic {
      *
      * @param namespace null for all namespaces
      */
-    List<Pod> pods(String namespace, String names) {
-        Pattern pattern = Pattern.compile(names);
+    List<Pod> pods(String namespace, String nameRegex) {
+        Pattern pattern = Pattern.compile(nameRegex);
         return pods.in(namespace).stream()
                 .filter(pod -> pattern.matcher(pod.getMetadata().getName()).matches())
                 .toList();
@@ -96,6 +96,6 @@ final class PodTraffic {
     /** Returns the fraction of the pod's requests that fail. */
     double errors(Pod pod) {
         String image = pod.getSpec().getContainers().get(0).getImage();
-        return errors && newImages.contains(image) ? ERRORS : 0;
+        return errors && newImages.contains(image) ? ERROR_RATE : 0;
     }
 }

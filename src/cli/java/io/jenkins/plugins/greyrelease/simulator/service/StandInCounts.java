@@ -16,14 +16,14 @@ final class StandInCounts {
     }
 
     HttpReply handle(HttpCall call) {
-        ObjectNode answer = Json.createObjectNode();
-        ObjectNode pods = answer.putObject("pods");
+        ObjectNode response = Json.createObjectNode();
+        ObjectNode pods = response.putObject("pods");
         for (Pod pod : traffic.pods(call.query().get("namespace"), call.query().get("pods"))) {
             long requests = traffic.requests(pod, Instant.parse(call.query().get("since")), traffic.now());
             pods.putObject(pod.getMetadata().getName())
                     .put("requests", requests)
                     .put("bad", (long) (requests * traffic.errors(pod)));
         }
-        return HttpReply.json(200, answer);
+        return HttpReply.json(200, response);
     }
 }

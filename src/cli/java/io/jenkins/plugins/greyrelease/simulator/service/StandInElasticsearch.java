@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  * documentation ("Field capabilities", "Terms aggregation").
  */
 final class StandInElasticsearch {
-    private static final Pattern CHOSEN =
+    private static final Pattern POD_QUERY =
             Pattern.compile("kubernetes\\.namespace:\"([^\"]*)\" AND kubernetes\\.pod\\.name:/([^/]*)/");
 
     private final PodTraffic traffic;
@@ -33,9 +33,9 @@ final class StandInElasticsearch {
 
     /** Reports every requested field as present and aggregatable. */
     private static HttpReply fields(HttpCall call) {
-        ObjectNode answer = Json.createObjectNode();
-        answer.putArray("indices").add("filebeat-1");
-        ObjectNode fields = answer.putObject("fields");
+        ObjectNode response = Json.createObjectNode();
+        response.putArray("indices").add("filebeat-1");
+        ObjectNode fields = response.putObject("fields");
         for (String field : List.of("kubernetes.pod.name", "kubernetes.namespace")) {
             field(fields, field, "keyword");
         }
@@ -44,7 +44,7 @@ final class StandInElasticsearch {
                 field(fields, field, "keyword");
             }
         }
-        return HttpReply.json(200, answer);
+        return HttpReply.json(200, response);
     }
 
     private static void field(ObjectNode fields, String name, String type) {
@@ -57,29 +57,29 @@ final class StandInElasticsearch {
 
     private HttpReply search(JsonNode search) {
         JsonNode filter = search.path("query").path("bool").path("filter");
-        Matcher chosen =
-                CHOSEN.matcher(filter.path(0).path("query_string").path("query").asText());
-        if (!chosen.find()) {
-            ObjectNode refusal = Json.createObjectNode();
-            refusal.putObject("error")
+        Matcher podQuery = POD_QUERY.matcher(
+                filter.path(0).path("query_string").path("query").asText());
+        if (!podQuery.find()) {
+            ObjectNode error = Json.createObjectNode();
+            error.putObject("error")
                     .put("type", "search_phase_execution_exception")
                     .put("reason", "unknown query");
-            return HttpReply.json(400, refusal.put("status", 400));
+            return HttpReply.json(400, error.put("status", 400));
         }
         Instant since = Instant.parse(
                 filter.path(1).path("range").path("@timestamp").path("gte").asText());
-        ObjectNode answer = Json.createObjectNode().put("took", 3).put("timed_out", false);
-        answer.putObject("_shards")
+        ObjectNode response = Json.createObjectNode().put("took", 3).put("timed_out", false);
+        response.putObject("_shards")
                 .put("total", 1)
                 .put("successful", 1)
                 .put("skipped", 0)
                 .put("failed", 0);
-        ArrayNode buckets = answer.putObject("aggregations")
+        ArrayNode buckets = response.putObject("aggregations")
                 .putObject("pods")
                 .put("doc_count_error_upper_bound", 0)
                 .put("sum_other_doc_count", 0)
                 .putArray("buckets");
-        for (Pod pod : traffic.pods(chosen.group(1), chosen.group(2))) {
+        for (Pod pod : traffic.pods(podQuery.group(1), podQuery.group(2))) {
             long requests = traffic.requests(pod, since, traffic.now());
             if (requests > 0) {
                 ObjectNode bucket = buckets.addObject()
@@ -88,6 +88,6 @@ final class StandInElasticsearch {
                 bucket.putObject("bad").put("doc_count", (long) (requests * traffic.errors(pod)));
             }
         }
-        return HttpReply.json(200, answer);
+        return HttpReply.json(200, response);
     }
 }

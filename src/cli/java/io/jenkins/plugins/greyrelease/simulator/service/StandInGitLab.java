@@ -28,16 +28,16 @@ import java.util.stream.Collectors;
  * <p>Thread-safe.
  */
 public final class StandInGitLab {
-    private static final int PAGE = 20;
+    private static final int DEFAULT_PAGE_SIZE = 20;
 
     private final Map<String, StandInProject> projects = new TreeMap<>();
     private Optional<String> token = Optional.empty();
-    private boolean obliging;
+    private boolean createsOnDemand;
     private boolean down;
 
     /** Creates requested projects and commits on demand, each commit with an open merge request. */
-    public synchronized StandInGitLab obliging() {
-        obliging = true;
+    public synchronized StandInGitLab createOnDemand() {
+        createsOnDemand = true;
         return this;
     }
 
@@ -53,14 +53,14 @@ public final class StandInGitLab {
     }
 
     /** Sets whether every request gets GitLab's 502 error page. */
-    public synchronized void down(boolean is) {
-        down = is;
+    public synchronized void down(boolean isDown) {
+        down = isDown;
     }
 
     /** Describes the visible state of each project that has received a commit status. */
-    public synchronized List<String> words() {
+    public synchronized List<String> describe() {
         return projects.entrySet().stream()
-                .filter(each -> each.getValue().isTold())
+                .filter(each -> each.getValue().hasStatuses())
                 .map(each ->
                         "GitLab's " + each.getKey() + ": " + each.getValue().words())
                 .toList();
@@ -81,13 +81,13 @@ public final class StandInGitLab {
             return refusal(404, "404 Not Found");
         }
         String name = path.get(4);
-        if (!projects.containsKey(name) && !obliging) {
+        if (!projects.containsKey(name) && !createsOnDemand) {
             return refusal(404, "404 Project Not Found");
         }
         List<String> rest = path.subList(5, path.size());
         StandInProject project = project(name);
-        if (obliging && rest.size() == 3 && rest.get(0).equals("repository")) {
-            project.oblige(rest.get(2));
+        if (createsOnDemand && rest.size() == 3 && rest.get(0).equals("repository")) {
+            project.createIfAbsent(rest.get(2));
         }
         return answer(project, rest, call);
     }
@@ -99,7 +99,7 @@ public final class StandInGitLab {
             case "deployments" ->
                 path.size() == 1
                         ? project.deploy(call.json())
-                        : project.redeploy(Integer.parseInt(path.get(1)), call.json());
+                        : project.updateDeployment(Integer.parseInt(path.get(1)), call.json());
             case "merge_requests" ->
                 call.method().equals("GET")
                         ? project.notes(path.get(1), call.query())
@@ -119,7 +119,7 @@ public final class StandInGitLab {
 
         private final List<MergeRequest> requests = new ArrayList<>();
         /** The comments of other users, which the client may not edit, as "merge request/comment number". */
-        private final Set<String> foreign = new TreeSet<>();
+        private final Set<String> otherUsersNotes = new TreeSet<>();
 
         private final Map<String, String> statuses = new TreeMap<>();
         private final List<Deployment> deployments = new ArrayList<>();
@@ -154,7 +154,7 @@ public final class StandInGitLab {
         /** Adds another user's comment to a merge request. */
         public void note(long request, String text) {
             notes(request).add(text);
-            foreign.add(request + "/" + notes(request).size());
+            otherUsersNotes.add(request + "/" + notes(request).size());
         }
 
         /** Returns the state of each commit status, by name. */
@@ -192,7 +192,7 @@ public final class StandInGitLab {
                     .map(Deployment::sha);
         }
 
-        private void oblige(String commit) {
+        private void createIfAbsent(String commit) {
             if (!branches.containsKey(commit) && !branches.containsValue(commit)) {
                 String id = commit.matches("[0-9a-f]{40}")
                         ? commit
@@ -205,7 +205,7 @@ public final class StandInGitLab {
             }
         }
 
-        private boolean isTold() {
+        private boolean hasStatuses() {
             return !statuses.isEmpty();
         }
 
@@ -283,28 +283,28 @@ public final class StandInGitLab {
                     sent.path("sha").asText(),
                     sent.path("ref").asText(),
                     sent.path("status").asText()));
-            return shown(201, deployments.size());
+            return deploymentReply(201, deployments.size());
         }
 
         /** Updates a deployment. A transition back to running, or to the current status, is rejected. */
-        private HttpReply redeploy(int id, JsonNode sent) {
+        private HttpReply updateDeployment(int id, JsonNode sent) {
             Deployment before = deployments.get(id - 1);
             String status = sent.path("status").asText();
             if (status.equals("running") || status.equals(before.status())) {
                 return refusal(400, "Status cannot transition via \"" + status + "\"");
             }
             deployments.set(id - 1, new Deployment(before.environment(), before.sha(), before.ref(), status));
-            return shown(200, id);
+            return deploymentReply(200, id);
         }
 
-        private HttpReply shown(int answer, int id) {
+        private HttpReply deploymentReply(int answer, int id) {
             ObjectNode shown = JsonNodeFactory.instance.objectNode().put("id", id);
             return HttpReply.json(
                     answer, shown.put("status", deployments.get(id - 1).status()));
         }
 
         private HttpReply notes(String request, Map<String, String> query) {
-            int size = Integer.parseInt(query.getOrDefault("per_page", Integer.toString(PAGE)));
+            int size = Integer.parseInt(query.getOrDefault("per_page", Integer.toString(DEFAULT_PAGE_SIZE)));
             int page = Integer.parseInt(query.getOrDefault("page", "1"));
             List<String> all = notes(Long.parseLong(request));
             ArrayNode list = JsonNodeFactory.instance.arrayNode();
@@ -322,7 +322,7 @@ public final class StandInGitLab {
                 all.add(sent.path("body").asText());
                 return HttpReply.json(201, JsonNodeFactory.instance.objectNode().put("id", all.size()));
             }
-            if (foreign.contains(request + "/" + id)) {
+            if (otherUsersNotes.contains(request + "/" + id)) {
                 return refusal(403, "403 Forbidden");
             }
             all.set(Integer.parseInt(id) - 1, sent.path("body").asText());

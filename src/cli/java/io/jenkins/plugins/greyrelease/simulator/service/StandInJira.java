@@ -25,10 +25,10 @@ import java.util.Optional;
  */
 public final class StandInJira {
     /** The user that the plugin authenticates as. */
-    private static final String OWN = "robot";
+    private static final String PLUGIN_USER = "robot";
 
     /** Jira Cloud's search sees a write only after a delay. See Atlassian's "Search and reconcile". */
-    private static final Duration INDEXING = Duration.ofMinutes(1);
+    private static final Duration INDEXING_DELAY = Duration.ofMinutes(1);
 
     /** The base URL of the web UI. */
     private static final String SITE = "https://corp.atlassian.net";
@@ -38,19 +38,19 @@ public final class StandInJira {
     private final boolean cloud;
     private final Scheduler time;
     private final Map<String, StandInTicket> issues = new LinkedHashMap<>();
-    private final Map<String, JsonNode> made = new LinkedHashMap<>();
+    private final Map<String, JsonNode> createdFields = new LinkedHashMap<>();
     /** The current keys of moved tickets, by former key. */
     private final Map<String, String> moved = new LinkedHashMap<>();
 
     private final List<String> required = new ArrayList<>();
     private Optional<String> all = Optional.empty();
-    private boolean obliging;
+    private boolean createsOnDemand;
     private boolean scoped;
-    private boolean unlabelled;
-    private boolean resolved;
+    private boolean rejectsLabels;
+    private boolean requiresResolution;
     private Duration ahead = Duration.ZERO;
     private boolean down;
-    private int tooMany;
+    private int rateLimitedRequests;
     private int writes;
     private int mails;
 
@@ -73,8 +73,8 @@ public final class StandInJira {
     }
 
     /** Creates requested tickets on demand, with status Approved. */
-    public synchronized StandInJira obliging() {
-        obliging = true;
+    public synchronized StandInJira createOnDemand() {
+        createsOnDemand = true;
         return this;
     }
 
@@ -102,9 +102,9 @@ public final class StandInJira {
     public synchronized void moves(String key, String who, String status) {
         StandInTicket issue = issue(key).orElseThrow(() -> new IllegalArgumentException("there is no ticket " + key));
         if (issue.status().equals(status)) {
-            issue.moves(user(who), "Open", now());
+            issue.changeStatus(user(who), "Open", now());
         }
-        issue.moves(user(who), status, now());
+        issue.changeStatus(user(who), status, now());
     }
 
     /** Sets how far the server's clock is ahead of the local clock. */
@@ -132,27 +132,27 @@ public final class StandInJira {
 
     /** Requires a resolution when a ticket is closed. */
     public synchronized void requireResolution() {
-        resolved = true;
+        requiresResolution = true;
     }
 
     /** Rejects labels on new tickets. */
     public synchronized void refuseLabels() {
-        unlabelled = true;
+        rejectsLabels = true;
     }
 
     /** Sets whether every request gets the maintenance page. */
-    public synchronized void down(boolean is) {
-        down = is;
+    public synchronized void down(boolean isDown) {
+        down = isDown;
     }
 
     /** Overrides the status of every ticket. Empty disables the override. */
-    public synchronized void all(Optional<String> status) {
+    public synchronized void overrideStatus(Optional<String> status) {
         all = status;
     }
 
     /** Rejects the next requests with 429 and a {@code Retry-After} of 30 seconds. */
     public synchronized void refuse(int times) {
-        tooMany = times;
+        rateLimitedRequests = times;
     }
 
     /** Returns the comments of a ticket, unmodified. */
@@ -161,16 +161,16 @@ public final class StandInJira {
     }
 
     /** Describes the status and comments of each ticket that has comments. */
-    public synchronized List<String> words() {
+    public synchronized List<String> describe() {
         return issues.values().stream()
                 .filter(each -> !each.comments().isEmpty())
-                .map(StandInTicket::words)
+                .map(StandInTicket::describe)
                 .toList();
     }
 
     /** Returns the fields that a ticket was created with. */
     public synchronized JsonNode fields(String key) {
-        return made.get(key);
+        return createdFields.get(key);
     }
 
     public synchronized List<String> keys() {
@@ -193,8 +193,8 @@ public final class StandInJira {
                     "<html><body><h1>Jira is down for maintenance</h1></body></html>".getBytes(StandardCharsets.UTF_8);
             return HttpReply.of(503, "text/html", page);
         }
-        if (tooMany > 0) {
-            tooMany--;
+        if (rateLimitedRequests > 0) {
+            rateLimitedRequests--;
             return refusal(429, "Rate limit exceeded").with("Retry-After", "30");
         }
         String version = cloud ? "/rest/api/3/" : "/rest/api/2/";
@@ -216,7 +216,7 @@ public final class StandInJira {
             return HttpReply.json(200, fields());
         }
         if (path.endsWith("/myself")) {
-            return HttpReply.json(200, user(OWN));
+            return HttpReply.json(200, user(PLUGIN_USER));
         }
         String[] parts = path.substring(version.length()).split("/");
         if (parts[0].equals("search")) {
@@ -233,7 +233,7 @@ public final class StandInJira {
     }
 
     private Optional<StandInTicket> issue(String key) {
-        if (obliging && !issues.containsKey(key)) {
+        if (createsOnDemand && !issues.containsKey(key)) {
             has(key, "Approved");
         }
         Optional<StandInTicket> found = Optional.ofNullable(issues.get(moved.getOrDefault(key, key)));
@@ -242,25 +242,25 @@ public final class StandInJira {
     }
 
     private synchronized HttpReply issue(HttpCall call, StandInTicket issue, String[] parts) {
-        String what = parts.length == 2 ? "" : parts[2];
+        String subresource = parts.length == 2 ? "" : parts[2];
         if (call.method().equals("GET")) {
             return HttpReply.json(
                     200,
-                    switch (what) {
+                    switch (subresource) {
                         case "transitions" ->
-                            issue.transitions(resolved, call.query().containsKey("expand"));
+                            issue.transitions(requiresResolution, call.query().containsKey("expand"));
                         case "comment" -> issue.comments(call.query());
-                        default -> issue.shown("changelog".equals(call.query().get("expand")), cloud);
+                        default -> issue.toJson("changelog".equals(call.query().get("expand")), cloud);
                     });
         }
         writes++;
-        if (what.equals("transitions")) {
+        if (subresource.equals("transitions")) {
             JsonNode sent = call.json();
             String id = sent.path("transition").path("id").asText();
-            return issue.needsResolution(id, resolved)
+            return issue.needsResolution(id, requiresResolution)
                             && sent.at("/fields/resolution/id").isMissingNode()
                     ? refusal(400, "Resolution is required.")
-                    : issue.transition(id, user(OWN), now());
+                    : issue.transition(id, user(PLUGIN_USER), now());
         }
         if (!"false".equals(call.query().get("notifyUsers"))) {
             mails++;
@@ -274,13 +274,13 @@ public final class StandInJira {
         required.stream()
                 .filter(name -> fields.path(name).isMissingNode())
                 .forEach(name -> errors.put(name, name + " is required."));
-        if (unlabelled && fields.has("labels")) {
+        if (rejectsLabels && fields.has("labels")) {
             errors.put("labels", "Field 'labels' cannot be set. It is not on the appropriate screen, or unknown.");
         }
         if (cloud) {
             fields().forEach(field -> {
                 String id = field.path("id").asText();
-                if (isLong(field) && fields.path(id).isTextual()) {
+                if (isMultiline(field) && fields.path(id).isTextual()) {
                     errors.put(id, "Operation value must be an Atlassian Document (see the Atlassian Document Format)");
                 }
             });
@@ -295,7 +295,7 @@ public final class StandInJira {
         String key = fields.path("project").path("key").asText() + "-" + (issues.size() + 1);
         has(key, "Open");
         issues.get(key).label(fields.path("labels").path(0).asText(), now());
-        made.put(key, fields);
+        createdFields.put(key, fields);
         return HttpReply.json(201, object().put("id", "1").put("key", key));
     }
 
@@ -315,7 +315,7 @@ public final class StandInJira {
         return all;
     }
 
-    private static boolean isLong(JsonNode field) {
+    private static boolean isMultiline(JsonNode field) {
         return field.at("/schema/system").asText().equals("description")
                 || field.at("/schema/custom").asText().endsWith(":textarea");
     }
@@ -325,14 +325,14 @@ public final class StandInJira {
         ArrayNode list = found.putArray("issues");
         issues.values().stream()
                 .filter(issue -> !issue.label().isEmpty() && jql.contains("labels = \"" + issue.label() + "\""))
-                .filter(issue -> !issue.labelled().isAfter(now().minus(cloud ? INDEXING : Duration.ZERO)))
+                .filter(issue -> !issue.labelled().isAfter(now().minus(cloud ? INDEXING_DELAY : Duration.ZERO)))
                 .forEach(issue -> list.add(issue.shown()));
         return HttpReply.json(200, found);
     }
 
-    static HttpReply refusal(int status, String words) {
+    static HttpReply refusal(int status, String message) {
         ObjectNode body = object();
-        body.putArray("errorMessages").add(words);
+        body.putArray("errorMessages").add(message);
         body.putObject("errors");
         return HttpReply.json(status, body);
     }

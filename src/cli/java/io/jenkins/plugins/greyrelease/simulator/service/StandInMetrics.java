@@ -34,13 +34,13 @@ public final class StandInMetrics {
     }
 
     /** Sets whether all servers respond with 503. */
-    public void down(boolean are) {
-        down = are;
+    public void down(boolean enabled) {
+        down = enabled;
     }
 
     /** Sets whether 5% of the new version's requests fail. */
-    public void errors(boolean are) {
-        traffic.errors(are);
+    public void errors(boolean enabled) {
+        traffic.errors(enabled);
     }
 
     /** Returns the request handler for a kind of server. */

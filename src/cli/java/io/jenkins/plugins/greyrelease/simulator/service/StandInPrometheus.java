@@ -35,12 +35,13 @@ final class StandInPrometheus {
     }
 
     HttpReply handle(HttpCall call) {
-        if (StandInUsage.isAbout(call.query().getOrDefault("query", ""))) {
+        if (StandInUsage.isUsageQuery(call.query().getOrDefault("query", ""))) {
             return usage.handle(call);
         }
         String query = call.query().getOrDefault("query", "");
-        ObjectNode answer = Json.createObjectNode().put("status", "success");
-        ArrayNode result = answer.putObject("data").put("resultType", "vector").putArray("result");
+        ObjectNode response = Json.createObjectNode().put("status", "success");
+        ArrayNode result =
+                response.putObject("data").put("resultType", "vector").putArray("result");
         Matcher counter = COUNTER.matcher(query);
         if (query.startsWith("count(")) {
             // The gate checks that a metric and its labels exist. Here they all do.
@@ -53,7 +54,7 @@ final class StandInPrometheus {
             return HttpReply.json(
                     400, Json.createObjectNode().put("status", "error").put("error", "unknown query"));
         }
-        return HttpReply.json(200, answer);
+        return HttpReply.json(200, response);
     }
 
     /** Adds the series of one counter. */

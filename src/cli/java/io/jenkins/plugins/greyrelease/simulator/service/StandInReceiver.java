@@ -18,35 +18,35 @@ import java.util.function.Consumer;
  * <p>Thread-safe.
  */
 public final class StandInReceiver {
-    private static final Duration OLDEST = Duration.ofMinutes(15);
+    private static final Duration MAX_AGE = Duration.ofMinutes(15);
 
     private final String secret;
     private final Scheduler scheduler;
-    private final Consumer<String> note;
+    private final Consumer<String> log;
     private final List<String> ids = new ArrayList<>();
     private boolean down;
-    private int refused;
+    private int rejected;
 
-    /** @param note receives a line with the recipient and text of each accepted notification */
-    public StandInReceiver(String secret, Scheduler scheduler, Consumer<String> note) {
+    /** @param log receives a line with the recipient and text of each accepted notification */
+    public StandInReceiver(String secret, Scheduler scheduler, Consumer<String> log) {
         this.secret = secret;
         this.scheduler = scheduler;
-        this.note = note;
+        this.log = log;
     }
 
     /** Sets whether the receiver responds with 503. */
-    public synchronized void down(boolean is) {
-        down = is;
+    public synchronized void down(boolean isDown) {
+        down = isDown;
     }
 
     /** Returns the path and ID of each accepted notification, in order of arrival. */
-    public synchronized List<String> taken() {
+    public synchronized List<String> accepted() {
         return List.copyOf(ids);
     }
 
     /** Returns the number of requests rejected for an invalid or expired signature. */
-    public synchronized int refused() {
-        return refused;
+    public synchronized int rejected() {
+        return rejected;
     }
 
     public synchronized HttpReply handle(HttpCall call) {
@@ -59,15 +59,15 @@ public final class StandInReceiver {
                         ? Long.parseLong(signature.substring(2, signature.indexOf(',')))
                         : 0);
         if (!Signature.of(secret, at, call.body()).equals(signature)
-                || Duration.between(at, scheduler.now()).abs().compareTo(OLDEST) > 0) {
-            refused++;
+                || Duration.between(at, scheduler.now()).abs().compareTo(MAX_AGE) > 0) {
+            rejected++;
             return HttpReply.of(403);
         }
         JsonNode body = call.json();
         String id = call.path() + " " + body.path("id").asText();
         if (!ids.contains(id)) {
             ids.add(id);
-            note.accept(call.path().substring(1) + " is notified, "
+            log.accept(call.path().substring(1) + " is notified, "
                     + body.path("event").asText() + ": " + body.path("text").asText());
         }
         return HttpReply.of(204);

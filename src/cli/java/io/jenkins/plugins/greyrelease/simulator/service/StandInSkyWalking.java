@@ -45,8 +45,8 @@ final class StandInSkyWalking {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        ObjectNode answer = Json.createObjectNode();
-        ObjectNode data = answer.putObject("data");
+        ObjectNode response = Json.createObjectNode();
+        ObjectNode data = response.putObject("data");
         if (query.contains("listServices")) {
             data.putObject("getTimeInfo")
                     .put("timezone", "+0800")
@@ -68,9 +68,9 @@ final class StandInSkyWalking {
             });
         }
         for (Matcher metric = METRIC.matcher(query); metric.find(); ) {
-            measured(metric, data.putObject(metric.group(1)));
+            addValues(metric, data.putObject(metric.group(1)));
         }
-        return HttpReply.json(200, answer);
+        return HttpReply.json(200, response);
     }
 
     private Stream<String> services() {
@@ -92,7 +92,7 @@ final class StandInSkyWalking {
         return Integer.toHexString(pod.getMetadata().getName().hashCode()) + "@10.0.0.1";
     }
 
-    private void measured(Matcher metric, ObjectNode result) {
+    private void addValues(Matcher metric, ObjectNode result) {
         result.putNull("error");
         ArrayNode values = result.putArray("results").addObject().putArray("values");
         String app = metric.group(3).replaceFirst("^gd9::", "");

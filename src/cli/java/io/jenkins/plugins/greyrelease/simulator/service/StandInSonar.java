@@ -30,8 +30,8 @@ import org.sonarqube.ws.Qualitygates.ProjectStatusResponse.Status;
  * <p>Thread-safe.
  */
 public final class StandInSonar {
-    private static final Duration QUEUED = Duration.ofSeconds(5);
-    private static final Duration ANALYSES = Duration.ofSeconds(20);
+    private static final Duration QUEUE_TIME = Duration.ofSeconds(5);
+    private static final Duration ANALYSIS_TIME = Duration.ofSeconds(20);
 
     private static final String MAIN = "main";
 
@@ -41,12 +41,12 @@ public final class StandInSonar {
     private final Map<String, ProjectStatus> gates = new TreeMap<>();
 
     private final Faults faults = new Faults();
-    private boolean obliging;
+    private boolean createsOnDemand;
     private Optional<String> token = Optional.empty();
 
     private record Analysed(
             String project, String branch, String pullRequest, Instant sent, Ce.TaskStatus end, ProjectStatus gate) {
-        String place() {
+        String gateKey() {
             return StandInSonar.place(project, branch, pullRequest);
         }
     }
@@ -56,7 +56,7 @@ public final class StandInSonar {
         private String version = "2025.1.0.102418";
         private boolean stuck;
         private boolean down;
-        private Optional<Status> all = Optional.empty();
+        private Optional<Status> gateOverride = Optional.empty();
         private int forbidden;
         private int requests;
 
@@ -69,20 +69,20 @@ public final class StandInSonar {
         }
 
         /** Sets whether tasks stay pending forever. */
-        public Faults stuck(boolean is) {
-            stuck = is;
+        public Faults stuck(boolean enabled) {
+            stuck = enabled;
             return this;
         }
 
         /** Sets whether every request gets the maintenance page. */
-        public Faults down(boolean is) {
-            down = is;
+        public Faults down(boolean enabled) {
+            down = enabled;
             return this;
         }
 
         /** Overrides the status of every gate. Empty disables the override. */
         public Faults gates(Optional<Status> status) {
-            all = status;
+            gateOverride = status;
             return this;
         }
 
@@ -103,8 +103,8 @@ public final class StandInSonar {
     }
 
     /** Treats every requested project and task as existing and passing. */
-    public synchronized StandInSonar obliging() {
-        obliging = true;
+    public synchronized StandInSonar createOnDemand() {
+        createsOnDemand = true;
         return this;
     }
 
@@ -130,7 +130,7 @@ public final class StandInSonar {
     }
 
     /** Sets the current gate of a project's main branch. */
-    public synchronized void stands(String project, Status status, Condition... conditions) {
+    public synchronized void setGate(String project, Status status, Condition... conditions) {
         gates.put(place(project, "", ""), gate(status, conditions));
     }
 
@@ -180,7 +180,7 @@ public final class StandInSonar {
                     .getBytes(StandardCharsets.UTF_8);
             return HttpReply.of(503, "text/html", page);
         }
-        if (!known(call)) {
+        if (!isAuthenticated(call)) {
             return HttpReply.of(401);
         }
         Map<String, String> query = call.query();
@@ -195,7 +195,7 @@ public final class StandInSonar {
         };
     }
 
-    private boolean known(HttpCall call) {
+    private boolean isAuthenticated(HttpCall call) {
         return token.isEmpty()
                 || call.header("Authorization")
                         .filter(given -> given.equals("Basic "
@@ -208,9 +208,9 @@ public final class StandInSonar {
         return faults.forbidden-- > 0 ? Optional.of(refusal(403, "Insufficient privileges")) : Optional.empty();
     }
 
-    private static HttpReply refusal(int status, String words) {
+    private static HttpReply refusal(int status, String message) {
         ObjectNode body = JsonNodeFactory.instance.objectNode();
-        body.putArray("errors").addObject().put("msg", words);
+        body.putArray("errors").addObject().put("msg", message);
         return HttpReply.json(status, body);
     }
 
@@ -219,19 +219,19 @@ public final class StandInSonar {
     }
 
     private HttpReply task(String id) {
-        if (obliging && !id.isEmpty()) {
+        if (createsOnDemand && !id.isEmpty()) {
             // No scanner sends its analysis here, so the task of any report is accepted.
             tasks.putIfAbsent(
                     id, new Analysed("project", "", "", scheduler.now(), Ce.TaskStatus.SUCCESS, gate(Status.OK)));
         }
         return tasks.containsKey(id)
-                ? message(Ce.TaskResponse.newBuilder().setTask(shown(id)).build())
+                ? message(Ce.TaskResponse.newBuilder().setTask(taskMessage(id)).build())
                 : refusal(404, "No activity found for task '" + id + "'");
     }
 
-    private Ce.Task shown(String id) {
+    private Ce.Task taskMessage(String id) {
         Analysed task = tasks.get(id);
-        Ce.TaskStatus status = now(task);
+        Ce.TaskStatus status = currentStatus(task);
         Ce.Task.Builder shown = Ce.Task.newBuilder()
                 .setId(id)
                 .setType("REPORT")
@@ -253,12 +253,12 @@ public final class StandInSonar {
         return shown.build();
     }
 
-    private Ce.TaskStatus now(Analysed task) {
+    private Ce.TaskStatus currentStatus(Analysed task) {
         Duration age = Duration.between(task.sent, scheduler.now());
-        if (faults.stuck || age.compareTo(QUEUED) < 0) {
+        if (faults.stuck || age.compareTo(QUEUE_TIME) < 0) {
             return Ce.TaskStatus.PENDING;
         }
-        return age.compareTo(QUEUED.plus(ANALYSES)) < 0 ? Ce.TaskStatus.IN_PROGRESS : task.end;
+        return age.compareTo(QUEUE_TIME.plus(ANALYSIS_TIME)) < 0 ? Ce.TaskStatus.IN_PROGRESS : task.end;
     }
 
     /**
@@ -266,10 +266,12 @@ public final class StandInSonar {
      * returned.
      */
     private HttpReply component(String project) {
-        if (!knows(project)) {
+        if (!hasProject(project)) {
             return refusal(404, "Component key '" + project + "' not found");
         }
-        if (faults.stuck && obliging && tasks.values().stream().noneMatch(task -> task.project.equals(project))) {
+        if (faults.stuck
+                && createsOnDemand
+                && tasks.values().stream().noneMatch(task -> task.project.equals(project))) {
             analyse(project, "", "", Status.OK);
         }
         Ce.ComponentResponse.Builder response = Ce.ComponentResponse.newBuilder();
@@ -278,23 +280,23 @@ public final class StandInSonar {
                 .sorted(Comparator.comparing(each -> each.getValue().sent))
                 .forEach(each -> {
                     if (List.of(Ce.TaskStatus.PENDING, Ce.TaskStatus.IN_PROGRESS)
-                            .contains(now(each.getValue()))) {
-                        response.addQueue(shown(each.getKey()));
+                            .contains(currentStatus(each.getValue()))) {
+                        response.addQueue(taskMessage(each.getKey()));
                     } else {
-                        response.setCurrent(shown(each.getKey()));
+                        response.setCurrent(taskMessage(each.getKey()));
                     }
                 });
         return message(response.build());
     }
 
-    private boolean knows(String project) {
-        return obliging
+    private boolean hasProject(String project) {
+        return createsOnDemand
                 || tasks.values().stream().anyMatch(task -> task.project.equals(project))
                 || gates.containsKey(place(project, "", ""));
     }
 
     private HttpReply branches(String project) {
-        if (!knows(project)) {
+        if (!hasProject(project)) {
             return refusal(404, "Project '" + project + "' not found");
         }
         ProjectBranches.Branch main = ProjectBranches.Branch.newBuilder()
@@ -306,18 +308,18 @@ public final class StandInSonar {
     }
 
     private HttpReply status(Map<String, String> query) {
-        String place = place(
+        String gateKey = place(
                 query.getOrDefault("projectKey", ""),
                 query.getOrDefault("branch", ""),
                 query.getOrDefault("pullRequest", ""));
         Optional<ProjectStatus> found = query.containsKey("analysisId")
                 ? Optional.ofNullable(tasks.get(query.get("analysisId").replace("analysis-of-", "")))
                         .map(Analysed::gate)
-                : newest(place);
-        if (found.isEmpty() && !obliging) {
+                : newest(gateKey);
+        if (found.isEmpty() && !createsOnDemand) {
             return refusal(404, "Project '" + query.getOrDefault("projectKey", "") + "' not found");
         }
-        ProjectStatus gate = faults.all
+        ProjectStatus gate = faults.gateOverride
                 .map(status -> status == Status.ERROR
                         ? gate(status, condition("new_coverage", status, "61.5", "80"))
                         : gate(status))
@@ -325,11 +327,11 @@ public final class StandInSonar {
         return message(ProjectStatusResponse.newBuilder().setProjectStatus(gate).build());
     }
 
-    private Optional<ProjectStatus> newest(String place) {
+    private Optional<ProjectStatus> newest(String gateKey) {
         return tasks.values().stream()
-                .filter(task -> task.place().equals(place) && now(task) == Ce.TaskStatus.SUCCESS)
+                .filter(task -> task.gateKey().equals(gateKey) && currentStatus(task) == Ce.TaskStatus.SUCCESS)
                 .reduce((older, newer) -> newer)
                 .map(Analysed::gate)
-                .or(() -> Optional.ofNullable(gates.get(place)));
+                .or(() -> Optional.ofNullable(gates.get(gateKey)));
     }
 }

@@ -18,7 +18,7 @@ import java.util.stream.StreamSupport;
 /** A ticket of a {@link StandInJira}, guarded by the lock of that server. */
 final class StandInTicket {
     private static final List<String> WORKFLOW = List.of("Open", "Approved", "In Progress", "Done");
-    private static final String UNDER_WAY = "In Progress";
+    private static final String IN_PROGRESS = "In Progress";
     private static final String FAIL = "14";
     private static final String FAILED = "Failed";
     private static final DateTimeFormatter TIME =
@@ -59,13 +59,13 @@ final class StandInTicket {
         return labelled;
     }
 
-    void label(String with, Instant at) {
-        label = with;
+    void label(String newLabel, Instant at) {
+        label = newLabel;
         labelled = at;
     }
 
     /** Describes the ticket's status and comments. */
-    String words() {
+    String describe() {
         return key + " is '" + status + "'; "
                 + comments.stream()
                         .map(each -> each.path("body").asText().replace("\n", " / "))
@@ -98,15 +98,15 @@ final class StandInTicket {
 
     JsonNode comments(Map<String, String> query) {
         int from = Integer.parseInt(query.getOrDefault("startAt", "0"));
-        int most = Integer.parseInt(query.getOrDefault("maxResults", "50"));
+        int maxResults = Integer.parseInt(query.getOrDefault("maxResults", "50"));
         ObjectNode page = StandInJira.object().put("startAt", from).put("total", comments.size());
         ArrayNode shown = page.putArray("comments");
-        comments.stream().skip(from).limit(most).forEach(shown::add);
+        comments.stream().skip(from).limit(maxResults).forEach(shown::add);
         return page;
     }
 
     /** Changes the status and records the change in the history. */
-    void moves(ObjectNode by, String to, Instant now) {
+    void changeStatus(ObjectNode by, String to, Instant now) {
         ObjectNode change = StandInJira.object()
                 .put("id", Integer.toString(10_001 + history.size()))
                 .put("created", TIME.format(now));
@@ -124,7 +124,7 @@ final class StandInTicket {
         return status;
     }
 
-    JsonNode shown(boolean withHistory, boolean newestFirst) {
+    JsonNode toJson(boolean withHistory, boolean newestFirst) {
         ObjectNode shown = shown();
         if (withHistory) {
             List<JsonNode> all = new ArrayList<>(history);
@@ -147,10 +147,10 @@ final class StandInTicket {
     /**
      * Returns the transitions that are currently available.
      *
-     * @param resolved whether closing the ticket requires a resolution
+     * @param requiresResolution whether closing the ticket requires a resolution
      * @param withFields whether to include the fields of each transition
      */
-    JsonNode transitions(boolean resolved, boolean withFields) {
+    JsonNode transitions(boolean requiresResolution, boolean withFields) {
         ObjectNode all = StandInJira.object();
         ArrayNode list = all.putArray("transitions");
         int next = WORKFLOW.indexOf(status) + 1;
@@ -162,13 +162,13 @@ final class StandInTicket {
                     .putObject("to")
                     .put("name", to);
         }
-        if (status.equals(UNDER_WAY)) {
+        if (status.equals(IN_PROGRESS)) {
             list.addObject().put("id", FAIL).put("name", "Fail").putObject("to").put("name", FAILED);
         }
         if (withFields) {
             list.forEach(each -> {
                 ObjectNode fields = ((ObjectNode) each).putObject("fields");
-                if (needsResolution(each.path("id").asText(), resolved)) {
+                if (needsResolution(each.path("id").asText(), requiresResolution)) {
                     ObjectNode resolution = fields.putObject("resolution").put("required", true);
                     resolution.put("name", "Resolution").putObject("schema").put("type", "resolution");
                     ArrayNode allowed = resolution.putArray("allowedValues");
@@ -180,13 +180,13 @@ final class StandInTicket {
         return all;
     }
 
-    boolean needsResolution(String transition, boolean resolved) {
-        return resolved && List.of("13", FAIL).contains(transition);
+    boolean needsResolution(String transition, boolean requiresResolution) {
+        return requiresResolution && List.of("13", FAIL).contains(transition);
     }
 
     HttpReply transition(String id, ObjectNode by, Instant now) {
-        if (id.equals(FAIL) && status.equals(UNDER_WAY)) {
-            moves(by, FAILED, now);
+        if (id.equals(FAIL) && status.equals(IN_PROGRESS)) {
+            changeStatus(by, FAILED, now);
             return HttpReply.of(204);
         }
         int next = WORKFLOW.indexOf(status) + 1;
@@ -194,7 +194,7 @@ final class StandInTicket {
             return StandInJira.refusal(
                     400, "It seems that you have tried to perform a workflow operation that is not valid.");
         }
-        moves(by, WORKFLOW.get(next), now);
+        changeStatus(by, WORKFLOW.get(next), now);
         return HttpReply.of(204);
     }
 }

@@ -28,9 +28,9 @@ final class StandInUsage {
     /** The names of simulated nodes start with the name of their cluster. */
     private static final Pattern NODE = Pattern.compile("-node-\\d+$");
 
-    private static final double SHARE = 0.5;
+    private static final double USED_FRACTION = 0.5;
     /** The usage of a container that has no request. */
-    private static final Map<String, Double> LEAST = Map.of("cpu", 0.05, "memory", 64.0 * (1 << 20));
+    private static final Map<String, Double> DEFAULT_USAGE = Map.of("cpu", 0.05, "memory", 64.0 * (1 << 20));
 
     private static final Map<String, Double> NODES =
             Map.of("cores", 96.0, "memory", 384.0 * (1L << 30), "cores used", 24.0, "memory used", 96.0 * (1L << 30));
@@ -42,15 +42,15 @@ final class StandInUsage {
     }
 
     /** Whether a query is about container resource usage. */
-    static boolean isAbout(String query) {
+    static boolean isUsageQuery(String query) {
         return query.contains("container_") || query.contains("kube_pod_container_");
     }
 
     HttpReply handle(HttpCall call) {
         String query = call.query().get("query");
-        ObjectNode answer = Json.createObjectNode().put("status", "success");
+        ObjectNode response = Json.createObjectNode().put("status", "success");
         ObjectNode data =
-                answer.putObject("data").put("resultType", call.path().endsWith("query_range") ? "matrix" : "vector");
+                response.putObject("data").put("resultType", call.path().endsWith("query_range") ? "matrix" : "vector");
         ArrayNode result = data.putArray("result");
         values(query).forEach((labels, value) -> {
             ObjectNode series = result.addObject();
@@ -62,7 +62,7 @@ final class StandInUsage {
                 series.putArray("value").add(traffic.now().getEpochSecond()).add(value.toString());
             }
         });
-        return HttpReply.json(200, answer);
+        return HttpReply.json(200, response);
     }
 
     private static void overTime(HttpCall call, double value, ArrayNode values) {
@@ -117,9 +117,9 @@ final class StandInUsage {
                 : Objects.requireNonNullElse(container.getResources().getRequests(), Map.<String, Quantity>of())
                         .get(resource);
         return requested == null
-                ? LEAST.get(resource)
+                ? DEFAULT_USAGE.get(resource)
                 : Quantity.getAmountInBytes(requested)
-                        .multiply(BigDecimal.valueOf(SHARE))
+                        .multiply(BigDecimal.valueOf(USED_FRACTION))
                         .doubleValue();
     }
 

@@ -38,23 +38,23 @@ public final class ApiDefaults {
         if (spec == null || spec == before) {
             return object;
         }
-        Object full = spec;
+        Object defaulted = spec;
         if (object instanceof Deployment deployment) {
-            full = deployment(templated(deployment.getSpec(), before));
+            defaulted = deployment(withTemplateDefaults(deployment.getSpec(), before));
         } else if (object instanceof ReplicaSet replicaSet) {
-            full = replicaSet(templated(replicaSet.getSpec(), before));
+            defaulted = replicaSet(withTemplateDefaults(replicaSet.getSpec(), before));
         } else if (object instanceof StatefulSet || object instanceof DaemonSet) {
-            full = templated(spec, before);
+            defaulted = withTemplateDefaults(spec, before);
         } else if (object instanceof Pod pod) {
-            full = PodDefaults.pod(pod.getSpec());
+            defaulted = PodDefaults.pod(pod.getSpec());
         } else if (object instanceof Service service) {
-            full = service(service.getSpec());
+            defaulted = service(service.getSpec());
         } else if (object instanceof HorizontalPodAutoscaler hpa) {
-            full = HpaDefaults.of(hpa.getSpec());
+            defaulted = HpaDefaults.of(hpa.getSpec());
         } else if (object instanceof GenericKubernetesResource custom) {
-            full = CustomResources.storedSpec(custom);
+            defaulted = CustomResources.storedSpec(custom);
         }
-        return full == spec ? object : ObjectShape.with(object, "spec", full);
+        return defaulted == spec ? object : ObjectShape.with(object, "spec", defaulted);
     }
 
     private static DeploymentSpec deployment(DeploymentSpec spec) {
@@ -65,11 +65,11 @@ public final class ApiDefaults {
                 && spec.getProgressDeadlineSeconds() != null) {
             return spec;
         }
-        DeploymentSpec full = ObjectShape.with(spec, "strategy", strategy);
-        full.setReplicas(or(full.getReplicas(), 1));
-        full.setRevisionHistoryLimit(or(full.getRevisionHistoryLimit(), 10));
-        full.setProgressDeadlineSeconds(or(full.getProgressDeadlineSeconds(), 600));
-        return full;
+        DeploymentSpec defaulted = ObjectShape.with(spec, "strategy", strategy);
+        defaulted.setReplicas(or(defaulted.getReplicas(), 1));
+        defaulted.setRevisionHistoryLimit(or(defaulted.getRevisionHistoryLimit(), 10));
+        defaulted.setProgressDeadlineSeconds(or(defaulted.getProgressDeadlineSeconds(), 600));
+        return defaulted;
     }
 
     private static DeploymentStrategy strategy(DeploymentStrategy given) {
@@ -97,17 +97,17 @@ public final class ApiDefaults {
     }
 
     /** Applies defaults to the pod template of a workload's spec. */
-    private static <S> S templated(S spec, Object before) {
+    private static <S> S withTemplateDefaults(S spec, Object before) {
         PodTemplateSpec template = (PodTemplateSpec) ObjectShape.get(spec, "template");
         if (template == null
                 || template.getSpec() == null
                 || before != null && template == ObjectShape.get(before, "template")) {
             return spec;
         }
-        var full = PodDefaults.template(template.getSpec());
-        return full == template.getSpec()
+        var defaulted = PodDefaults.template(template.getSpec());
+        return defaulted == template.getSpec()
                 ? spec
-                : ObjectShape.with(spec, "template", ObjectShape.with(template, "spec", full));
+                : ObjectShape.with(spec, "template", ObjectShape.with(template, "spec", defaulted));
     }
 
     private static ServiceSpec service(ServiceSpec given) {

@@ -13,7 +13,7 @@ public record ApiRequest(String cluster, String who, String verb, Kind<?> kind, 
     }
 
     /** Returns a copy for all namespaces. */
-    public ApiRequest everywhere() {
+    public ApiRequest inAllNamespaces() {
         return new ApiRequest(cluster, who, verb, kind, null, name);
     }
 
@@ -31,36 +31,36 @@ public record ApiRequest(String cluster, String who, String verb, Kind<?> kind, 
         return refuse(Reason.ALREADY_EXISTS, 409, resource() + " already exists");
     }
 
-    public KubeException conflict(String why) {
-        return refuse(Reason.CONFLICT, 409, "Operation cannot be fulfilled on " + resource() + ": " + why);
+    public KubeException conflict(String detail) {
+        return refuse(Reason.CONFLICT, 409, "Operation cannot be fulfilled on " + resource() + ": " + detail);
     }
 
     public KubeException stale() {
         return conflict("the object has been modified; please apply your changes to the latest version and try again");
     }
 
-    public KubeException invalid(String why) {
-        return refuse(Reason.INVALID, 422, kind.kind() + " \"" + name + "\" is invalid: " + why);
+    public KubeException invalid(String detail) {
+        return refuse(Reason.INVALID, 422, kind.kind() + " \"" + name + "\" is invalid: " + detail);
     }
 
-    public KubeException badRequest(String why) {
-        return refuse(Reason.INVALID, 400, why);
+    public KubeException badRequest(String detail) {
+        return refuse(Reason.INVALID, 400, detail);
     }
 
-    public KubeException forbidden(String why) {
-        return refuse(Reason.FORBIDDEN, 403, resource() + " is forbidden: " + why);
+    public KubeException forbidden(String detail) {
+        return refuse(Reason.FORBIDDEN, 403, resource() + " is forbidden: " + detail);
     }
 
-    public KubeException overQuota(String why) {
-        return refuse(Reason.QUOTA, 403, resource() + " is forbidden: " + why);
+    public KubeException overQuota(String detail) {
+        return refuse(Reason.QUOTA, 403, resource() + " is forbidden: " + detail);
     }
 
-    public KubeException refuse(Reason reason, int status, String answer) {
-        return new KubeException(cluster, doing(), reason, status, answer);
+    public KubeException refuse(Reason reason, int status, String message) {
+        return new KubeException(cluster, operation(), reason, status, message);
     }
 
     /** Describes the operation, such as {@code update deployment/cart in shop}. */
-    String doing() {
+    String operation() {
         String target = name == null ? kind.plural() : kind.named(name);
         return verb + " " + target + (kind.namespaced() && namespace != null ? " in " + namespace : "");
     }

@@ -7,36 +7,36 @@ import java.util.regex.Pattern;
 
 /** Validates ConfigMaps like ValidateConfigMap in Kubernetes' core validation and IsConfigMapKey in apimachinery. */
 final class ConfigMapRules {
-    private static final int BIGGEST = 1 << 20;
+    private static final int MAX_BYTES = 1 << 20;
     private static final Pattern KEY = Pattern.compile("[-._a-zA-Z0-9]{1,253}");
-    private static final String FIXED = "Forbidden: field is immutable when `immutable` is set";
+    private static final String IMMUTABLE_MESSAGE = "Forbidden: field is immutable when `immutable` is set";
 
     private ConfigMapRules() {}
 
     static void check(ObjectProblems problems, ConfigMap map) {
         map.getData().keySet().forEach(key -> key(problems, "data", key));
         map.getBinaryData().keySet().forEach(key -> key(problems, "binaryData", key));
-        long texts = map.getData().values().stream()
+        long dataBytes = map.getData().values().stream()
                 .mapToLong(text -> text.getBytes(StandardCharsets.UTF_8).length)
                 .sum();
-        long others = map.getBinaryData().values().stream()
+        long binaryBytes = map.getBinaryData().values().stream()
                 .mapToLong(text -> Base64.getDecoder().decode(text).length)
                 .sum();
-        if (texts + others > BIGGEST) {
-            problems.add("[]", "Too long: may not be more than " + BIGGEST + " bytes");
+        if (dataBytes + binaryBytes > MAX_BYTES) {
+            problems.add("[]", "Too long: may not be more than " + MAX_BYTES + " bytes");
         }
     }
 
     static void checkUpdate(ObjectProblems problems, ConfigMap before, ConfigMap after) {
         if (Boolean.TRUE.equals(before.getImmutable())) {
             if (!Boolean.TRUE.equals(after.getImmutable())) {
-                problems.add("immutable", FIXED);
+                problems.add("immutable", IMMUTABLE_MESSAGE);
             }
             if (!after.getData().equals(before.getData())) {
-                problems.add("data", FIXED);
+                problems.add("data", IMMUTABLE_MESSAGE);
             }
             if (!after.getBinaryData().equals(before.getBinaryData())) {
-                problems.add("binaryData", FIXED);
+                problems.add("binaryData", IMMUTABLE_MESSAGE);
             }
         }
         check(problems, after);

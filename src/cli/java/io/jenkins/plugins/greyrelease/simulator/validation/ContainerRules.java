@@ -48,7 +48,7 @@ final class ContainerRules {
     }
 
     /** Checks a regular init container, which may not have probes or lifecycle hooks. */
-    void runsOnce(String path, Container container) {
+    void checkInitContainer(String path, Container container) {
         Stream.of("lifecycle", "livenessProbe", "readinessProbe", "startupProbe")
                 .filter(each -> ObjectShape.get(container, each) != null)
                 .forEach(each -> problems.add(
@@ -57,7 +57,7 @@ final class ContainerRules {
     }
 
     /** Checks a container that runs for the lifetime of the pod. */
-    void keepsRunning(String path, Container container) {
+    void checkLongRunning(String path, Container container) {
         probes.check(path, container);
     }
 

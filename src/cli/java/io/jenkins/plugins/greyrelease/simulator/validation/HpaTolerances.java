@@ -14,10 +14,10 @@ import io.jenkins.plugins.greyrelease.manifest.ObjectShape;
  * one.
  */
 public final class HpaTolerances {
-    private boolean known = true;
+    private boolean supported = true;
 
-    public void known(boolean nowKnown) {
-        known = nowKnown;
+    public void setSupported(boolean isSupported) {
+        supported = isSupported;
     }
 
     /**
@@ -26,7 +26,7 @@ public final class HpaTolerances {
      * @param before the stored object, or null
      */
     public <T extends HasMetadata> T admitted(T before, T after) {
-        if (known || !(after instanceof HorizontalPodAutoscaler hpa) || has(before)) {
+        if (supported || !(after instanceof HorizontalPodAutoscaler hpa) || hasTolerance(before)) {
             return after;
         }
         HorizontalPodAutoscalerBehavior behavior =
@@ -43,7 +43,7 @@ public final class HpaTolerances {
         return rules == null ? null : ObjectShape.with(rules, "tolerance", null);
     }
 
-    private static boolean has(HasMetadata stored) {
+    private static boolean hasTolerance(HasMetadata stored) {
         if (!(stored instanceof HorizontalPodAutoscaler hpa) || hpa.getSpec().getBehavior() == null) {
             return false;
         }

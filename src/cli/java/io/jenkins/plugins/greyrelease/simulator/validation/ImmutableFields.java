@@ -25,10 +25,10 @@ final class ImmutableFields {
 
     static void check(ObjectProblems problems, HasMetadata before, HasMetadata after) {
         if (APPS.contains(after.getKind())) {
-            Object was = selector(before);
-            Object is = selector(after);
-            if (!Objects.equals(was, is)) {
-                problems.invalid("spec.selector", is, "field is immutable");
+            Object oldValue = selector(before);
+            Object newValue = selector(after);
+            if (!Objects.equals(oldValue, newValue)) {
+                problems.invalid("spec.selector", newValue, "field is immutable");
             }
         }
         if (before instanceof Pod was && after instanceof Pod is) {
@@ -37,23 +37,24 @@ final class ImmutableFields {
     }
 
     /** The deadline may be set or lowered, but not raised or removed. */
-    private static void deadline(ObjectProblems problems, Long was, Long is) {
+    private static void deadline(ObjectProblems problems, Long oldValue, Long newValue) {
         String field = "spec.activeDeadlineSeconds";
-        if (was != null && is == null) {
+        if (oldValue != null && newValue == null) {
             problems.add(field, "Invalid value: null: must not update from a positive integer to nil value");
-        } else if (was != null && is > was) {
-            problems.invalid(field, is, "must be less than or equal to previous value");
+        } else if (oldValue != null && newValue > oldValue) {
+            problems.invalid(field, newValue, "must be less than or equal to previous value");
         }
     }
 
     /** A pod update may change only images, the deadline and tolerations. */
-    private static void pod(ObjectProblems problems, PodSpec was, PodSpec is) {
-        deadline(problems, was.getActiveDeadlineSeconds(), is.getActiveDeadlineSeconds());
-        PodSpec same = ObjectShape.with(is, "containers", withImagesOf(is.getContainers(), was.getContainers()));
-        same.setInitContainers(withImagesOf(is.getInitContainers(), was.getInitContainers()));
-        same.setActiveDeadlineSeconds(was.getActiveDeadlineSeconds());
-        same.setTolerations(was.getTolerations());
-        if (!same.equals(was) || !is.getTolerations().containsAll(was.getTolerations())) {
+    private static void pod(ObjectProblems problems, PodSpec oldValue, PodSpec newValue) {
+        deadline(problems, oldValue.getActiveDeadlineSeconds(), newValue.getActiveDeadlineSeconds());
+        PodSpec same = ObjectShape.with(
+                newValue, "containers", withImagesOf(newValue.getContainers(), oldValue.getContainers()));
+        same.setInitContainers(withImagesOf(newValue.getInitContainers(), oldValue.getInitContainers()));
+        same.setActiveDeadlineSeconds(oldValue.getActiveDeadlineSeconds());
+        same.setTolerations(oldValue.getTolerations());
+        if (!same.equals(oldValue) || !newValue.getTolerations().containsAll(oldValue.getTolerations())) {
             problems.add(
                     "spec",
                     "Forbidden: pod updates may not change fields other than `spec.containers[*].image`,"

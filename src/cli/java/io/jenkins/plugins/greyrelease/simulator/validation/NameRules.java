@@ -17,8 +17,8 @@ final class NameRules {
             LOWER.or(CharMatcher.inRange('A', 'Z')).precomputed();
     private static final CharMatcher IN_VALUE =
             ALPHANUMERIC.or(CharMatcher.anyOf("-_.")).precomputed();
-    private static final int LONGEST_NAME = 253;
-    private static final int LONGEST_LABEL = 63;
+    private static final int MAX_NAME_LENGTH = 253;
+    private static final int MAX_LABEL_LENGTH = 63;
 
     static final String LABEL_RULE =
             "a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', and must start and"
@@ -38,7 +38,7 @@ final class NameRules {
                 return false;
             }
         }
-        return name.length() <= LONGEST_NAME;
+        return name.length() <= MAX_NAME_LENGTH;
     }
 
     /**
@@ -76,7 +76,7 @@ final class NameRules {
 
     /** Whether this is a DNS-1123 label of at most 63 characters. */
     static boolean isLabel(String name) {
-        return name.length() <= LONGEST_LABEL && consists(name, LOWER, IN_DNS_LABEL);
+        return name.length() <= MAX_LABEL_LENGTH && consists(name, LOWER, IN_DNS_LABEL);
     }
 
     /** Checks keys and values; {@code labels} may be null. */
@@ -107,6 +107,6 @@ final class NameRules {
     }
 
     private static boolean isLabelValue(String value) {
-        return value.isEmpty() || value.length() <= LONGEST_LABEL && consists(value, ALPHANUMERIC, IN_VALUE);
+        return value.isEmpty() || value.length() <= MAX_LABEL_LENGTH && consists(value, ALPHANUMERIC, IN_VALUE);
     }
 }

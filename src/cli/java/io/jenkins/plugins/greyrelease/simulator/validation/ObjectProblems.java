@@ -9,8 +9,8 @@ final class ObjectProblems {
 
     private final List<String> found = new ArrayList<>();
 
-    void add(String field, String what) {
-        found.add(field + ": " + what);
+    void add(String field, String message) {
+        found.add(field + ": " + message);
     }
 
     void required(String field) {
@@ -18,8 +18,8 @@ final class ObjectProblems {
     }
 
     /** Quotes a non-numeric {@code value}, as the API server does. */
-    void invalid(String field, Object value, String why) {
-        add(field, "Invalid value: " + (value instanceof Number ? value : "\"" + value + "\"") + ": " + why);
+    void invalid(String field, Object value, String reason) {
+        add(field, "Invalid value: " + (value instanceof Number ? value : "\"" + value + "\"") + ": " + reason);
     }
 
     void duplicate(String field, String value) {
@@ -41,11 +41,11 @@ final class ObjectProblems {
 
     /** Records an error if the string is null or empty. Returns whether it is present. */
     boolean present(String field, String text) {
-        boolean there = text != null && !text.isEmpty();
-        if (!there) {
+        boolean present = text != null && !text.isEmpty();
+        if (!present) {
             required(field);
         }
-        return there;
+        return present;
     }
 
     /** Records an error if the name is not a valid DNS label. Returns whether it is valid. */
@@ -53,11 +53,11 @@ final class ObjectProblems {
         if (!present(field, name)) {
             return false;
         }
-        boolean good = NameRules.isLabel(name);
-        if (!good) {
+        boolean valid = NameRules.isLabel(name);
+        if (!valid) {
             invalid(field, name, NameRules.LABEL_RULE);
         }
-        return good;
+        return valid;
     }
 
     /** Records an error if the value is negative. */
@@ -72,7 +72,7 @@ final class ObjectProblems {
     }
 
     /** Rejects the request if any error was recorded. */
-    void refuse(ApiRequest request) {
+    void throwIfAny(ApiRequest request) {
         if (found.size() == 1) {
             throw request.invalid(found.get(0));
         }

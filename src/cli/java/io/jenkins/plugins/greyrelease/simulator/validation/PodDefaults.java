@@ -26,50 +26,50 @@ import java.util.function.UnaryOperator;
 final class PodDefaults {
 
     /** True in the first pass, which only detects missing values. Most specs are already complete and need no copy. */
-    private final boolean looking;
+    private final boolean detectOnly;
 
-    private static final int MODE = 0644;
+    private static final int DEFAULT_FILE_MODE = 0644;
 
     private boolean missing;
 
-    private PodDefaults(boolean looking) {
-        this.looking = looking;
+    private PodDefaults(boolean detectOnly) {
+        this.detectOnly = detectOnly;
     }
 
     /** Returns a template's spec with defaults applied, or the same instance if it is complete. */
     static PodSpec template(PodSpec given) {
-        PodDefaults look = new PodDefaults(true);
-        look.spec(given);
-        if (!look.missing) {
+        PodDefaults detector = new PodDefaults(true);
+        detector.spec(given);
+        if (!detector.missing) {
             return given;
         }
-        PodSpec copy = fillable(given);
+        PodSpec copy = mutableCopy(given);
         new PodDefaults(false).spec(copy);
         return copy;
     }
 
     /** Returns a copy that {@link #spec} may modify. Parts that have no defaults are shared. */
-    private static PodSpec fillable(PodSpec given) {
+    private static PodSpec mutableCopy(PodSpec given) {
         PodSpec copy = ObjectShape.copy(given);
-        copy.setContainers(copies(given.getContainers(), PodDefaults::fillable));
-        copy.setInitContainers(copies(given.getInitContainers(), PodDefaults::fillable));
+        copy.setContainers(copies(given.getContainers(), PodDefaults::mutableCopy));
+        copy.setInitContainers(copies(given.getInitContainers(), PodDefaults::mutableCopy));
         copy.setVolumes(copies(given.getVolumes(), volume -> volume.edit().build()));
         return copy;
     }
 
-    private static Container fillable(Container given) {
+    private static Container mutableCopy(Container given) {
         Container copy = ObjectShape.copy(given);
         copy.setPorts(copies(given.getPorts(), ObjectShape::copy));
         copy.setEnv(copies(
                 given.getEnv(),
                 env -> env.getValueFrom() == null ? env : env.edit().build()));
-        copy.setReadinessProbe(fillable(given.getReadinessProbe()));
-        copy.setLivenessProbe(fillable(given.getLivenessProbe()));
-        copy.setStartupProbe(fillable(given.getStartupProbe()));
+        copy.setReadinessProbe(mutableCopy(given.getReadinessProbe()));
+        copy.setLivenessProbe(mutableCopy(given.getLivenessProbe()));
+        copy.setStartupProbe(mutableCopy(given.getStartupProbe()));
         return copy;
     }
 
-    private static Probe fillable(Probe given) {
+    private static Probe mutableCopy(Probe given) {
         return given == null ? null : given.edit().build();
     }
 
@@ -87,9 +87,9 @@ final class PodDefaults {
         spec.setServiceAccount(spec.getServiceAccountName());
         spec.setPriority(ApiDefaults.or(spec.getPriority(), 0));
         spec.setPreemptionPolicy(ApiDefaults.or(spec.getPreemptionPolicy(), "PreemptLowerPriority"));
-        spec.setContainers(requested(spec.getContainers()));
-        spec.setInitContainers(requested(spec.getInitContainers()));
-        spec.setTolerations(tolerant(spec.getTolerations()));
+        spec.setContainers(withDefaultRequests(spec.getContainers()));
+        spec.setInitContainers(withDefaultRequests(spec.getInitContainers()));
+        spec.setTolerations(withDefaultTolerations(spec.getTolerations()));
         return spec.equals(given) ? given : spec;
     }
 
@@ -149,16 +149,16 @@ final class PodDefaults {
             fill(null, new EmptyDirVolumeSource(), volume::setEmptyDir);
         }
         if (volume.getConfigMap() != null) {
-            fill(volume.getConfigMap().getDefaultMode(), MODE, volume.getConfigMap()::setDefaultMode);
+            fill(volume.getConfigMap().getDefaultMode(), DEFAULT_FILE_MODE, volume.getConfigMap()::setDefaultMode);
         }
         if (volume.getSecret() != null) {
-            fill(volume.getSecret().getDefaultMode(), MODE, volume.getSecret()::setDefaultMode);
+            fill(volume.getSecret().getDefaultMode(), DEFAULT_FILE_MODE, volume.getSecret()::setDefaultMode);
         }
         if (volume.getDownwardAPI() != null) {
-            fill(volume.getDownwardAPI().getDefaultMode(), MODE, volume.getDownwardAPI()::setDefaultMode);
+            fill(volume.getDownwardAPI().getDefaultMode(), DEFAULT_FILE_MODE, volume.getDownwardAPI()::setDefaultMode);
         }
         if (volume.getProjected() != null) {
-            fill(volume.getProjected().getDefaultMode(), MODE, volume.getProjected()::setDefaultMode);
+            fill(volume.getProjected().getDefaultMode(), DEFAULT_FILE_MODE, volume.getProjected()::setDefaultMode);
         }
         if (volume.getHostPath() != null) {
             fill(volume.getHostPath().getType(), "", volume.getHostPath()::setType);
@@ -173,7 +173,7 @@ final class PodDefaults {
     private <V> void fill(V value, V otherwise, Consumer<V> setter) {
         if (value == null) {
             missing = true;
-            if (!looking) {
+            if (!detectOnly) {
                 setter.accept(otherwise);
             }
         }
@@ -187,7 +187,7 @@ final class PodDefaults {
     }
 
     /** Defaults each missing request to its limit. This applies to pods, but not to templates. */
-    private static List<Container> requested(List<Container> containers) {
+    private static List<Container> withDefaultRequests(List<Container> containers) {
         List<Container> result = new ArrayList<>(containers.size());
         for (Container container : containers) {
             ResourceRequirements resources = container.getResources();
@@ -207,7 +207,7 @@ final class PodDefaults {
         return result;
     }
 
-    private static List<Toleration> tolerant(List<Toleration> given) {
+    private static List<Toleration> withDefaultTolerations(List<Toleration> given) {
         List<Toleration> result = new ArrayList<>(given);
         for (String taint : List.of("node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable")) {
             if (given.isEmpty()

@@ -62,9 +62,9 @@ final class PodRules {
                 problems.duplicate(path + ".name", container.getName());
             }
             if (init && !"Always".equals(container.getRestartPolicy())) {
-                rules.runsOnce(path, container);
+                rules.checkInitContainer(path, container);
             } else {
-                rules.keepsRunning(path, container);
+                rules.checkLongRunning(path, container);
             }
         }
     }

@@ -15,10 +15,10 @@ final class PolicyRules {
 
     private static final Pattern PERCENT = Pattern.compile("[0-9]+%");
 
-    private static final int LONGEST_WINDOW = 3600;
-    private static final int LONGEST_PERIOD = 1800;
+    private static final int MAX_WINDOW_SECONDS = 3600;
+    private static final int MAX_PERIOD_SECONDS = 1800;
 
-    private static final Set<String> UNHEALTHY = Set.of("AlwaysAllow", "IfHealthyBudget");
+    private static final Set<String> UNHEALTHY_EVICTION_POLICIES = Set.of("AlwaysAllow", "IfHealthyBudget");
 
     private PolicyRules() {}
 
@@ -56,9 +56,11 @@ final class PolicyRules {
         Integer window = rules.getStabilizationWindowSeconds();
         if (window != null && window < 0) {
             problems.invalid(field + ".stabilizationWindowSeconds", window, "must be greater than or equal to zero");
-        } else if (window != null && window > LONGEST_WINDOW) {
+        } else if (window != null && window > MAX_WINDOW_SECONDS) {
             problems.invalid(
-                    field + ".stabilizationWindowSeconds", window, "must be less than or equal to " + LONGEST_WINDOW);
+                    field + ".stabilizationWindowSeconds",
+                    window,
+                    "must be less than or equal to " + MAX_WINDOW_SECONDS);
         }
         if (rules.getTolerance() != null
                 && rules.getTolerance().getNumericalAmount().signum() < 0) {
@@ -72,11 +74,11 @@ final class PolicyRules {
             }
             if (policy.getPeriodSeconds() <= 0) {
                 problems.invalid(at + ".periodSeconds", policy.getPeriodSeconds(), "must be greater than zero");
-            } else if (policy.getPeriodSeconds() > LONGEST_PERIOD) {
+            } else if (policy.getPeriodSeconds() > MAX_PERIOD_SECONDS) {
                 problems.invalid(
                         at + ".periodSeconds",
                         policy.getPeriodSeconds(),
-                        "must be less than or equal to " + LONGEST_PERIOD);
+                        "must be less than or equal to " + MAX_PERIOD_SECONDS);
             }
         }
     }
@@ -92,10 +94,10 @@ final class PolicyRules {
         }
         amount(problems, "spec.minAvailable", min);
         amount(problems, "spec.maxUnavailable", max);
-        atMostAll(problems, "spec.minAvailable", min);
-        atMostAll(problems, "spec.maxUnavailable", max);
+        atMost100Percent(problems, "spec.minAvailable", min);
+        atMost100Percent(problems, "spec.maxUnavailable", max);
         String policy = pdb.getSpec().getUnhealthyPodEvictionPolicy();
-        if (policy != null && !UNHEALTHY.contains(policy)) {
+        if (policy != null && !UNHEALTHY_EVICTION_POLICIES.contains(policy)) {
             problems.invalid(
                     "spec.unhealthyPodEvictionPolicy",
                     policy,
@@ -103,7 +105,7 @@ final class PolicyRules {
         }
     }
 
-    private static void atMostAll(ObjectProblems problems, String field, IntOrString amount) {
+    private static void atMost100Percent(ObjectProblems problems, String field, IntOrString amount) {
         String text = amount == null ? null : amount.getStrVal();
         if (text != null
                 && PERCENT.matcher(text).matches()

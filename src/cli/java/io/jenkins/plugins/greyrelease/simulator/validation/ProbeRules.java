@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 /** Validates probes, lifecycle hooks and their ports. */
 final class ProbeRules {
 
-    private static final int HIGHEST_PORT = 65535;
-    private static final int LONGEST_PORT_NAME = 15;
+    private static final int MAX_PORT = 65535;
+    private static final int MAX_PORT_NAME_LENGTH = 15;
     private static final Pattern PORT_NAME = Pattern.compile("[-a-z0-9]+");
     private static final Pattern LETTER = Pattern.compile("[a-z]");
 
@@ -44,7 +44,7 @@ final class ProbeRules {
         }
     }
 
-    private void probe(String path, Probe probe, boolean once) {
+    private void probe(String path, Probe probe, boolean requiresSingleSuccess) {
         if (probe == null) {
             return;
         }
@@ -54,7 +54,7 @@ final class ProbeRules {
         problems.notNegative(path + ".periodSeconds", probe.getPeriodSeconds());
         problems.notNegative(path + ".successThreshold", probe.getSuccessThreshold());
         problems.notNegative(path + ".failureThreshold", probe.getFailureThreshold());
-        if (once && probe.getSuccessThreshold() != 1) {
+        if (requiresSingleSuccess && probe.getSuccessThreshold() != 1) {
             problems.invalid(path + ".successThreshold", probe.getSuccessThreshold(), "must be 1");
         }
         Long grace = probe.getTerminationGracePeriodSeconds();
@@ -72,31 +72,31 @@ final class ProbeRules {
         }
     }
 
-    private void handler(String path, Handler does) {
-        long handlers = Stream.of(does.exec, does.http, does.tcp, does.grpc, does.sleep)
+    private void handler(String path, Handler handler) {
+        long handlers = Stream.of(handler.exec, handler.http, handler.tcp, handler.grpc, handler.sleep)
                 .filter(Objects::nonNull)
                 .count();
         if (handlers == 0) {
             problems.add(path, "Required value: must specify a handler type");
         } else if (handlers > 1) {
-            String second = does.grpc != null ? "grpc" : does.tcp != null ? "tcpSocket" : "httpGet";
+            String second = handler.grpc != null ? "grpc" : handler.tcp != null ? "tcpSocket" : "httpGet";
             problems.add(path + "." + second, "Forbidden: may not specify more than 1 handler type");
         }
-        if (does.exec != null && does.exec.getCommand().isEmpty()) {
+        if (handler.exec != null && handler.exec.getCommand().isEmpty()) {
             problems.required(path + ".exec.command");
         }
-        if (does.http != null) {
-            port(path + ".httpGet.port", does.http.getPort());
-            problems.supported(path + ".httpGet.scheme", does.http.getScheme(), List.of("HTTP", "HTTPS"));
+        if (handler.http != null) {
+            port(path + ".httpGet.port", handler.http.getPort());
+            problems.supported(path + ".httpGet.scheme", handler.http.getScheme(), List.of("HTTP", "HTTPS"));
         }
-        if (does.tcp != null) {
-            port(path + ".tcpSocket.port", does.tcp.getPort());
+        if (handler.tcp != null) {
+            port(path + ".tcpSocket.port", handler.tcp.getPort());
         }
-        if (does.grpc != null) {
-            portNumber(problems, path + ".grpc.port", Objects.requireNonNullElse(does.grpc.getPort(), 0));
+        if (handler.grpc != null) {
+            portNumber(problems, path + ".grpc.port", Objects.requireNonNullElse(handler.grpc.getPort(), 0));
         }
-        if (does.sleep != null && gracePeriod != null) {
-            long seconds = Objects.requireNonNullElse(does.sleep.getSeconds(), 0L);
+        if (handler.sleep != null && gracePeriod != null) {
+            long seconds = Objects.requireNonNullElse(handler.sleep.getSeconds(), 0L);
             if (seconds < 0 || seconds > gracePeriod) {
                 problems.invalid(
                         path + ".sleep",
@@ -115,28 +115,28 @@ final class ProbeRules {
     }
 
     static void portNumber(ObjectProblems problems, String field, int port) {
-        if (port < 1 || port > HIGHEST_PORT) {
+        if (port < 1 || port > MAX_PORT) {
             problems.invalid(field, port, "must be between 1 and 65535, inclusive");
         }
     }
 
     /** @return whether the port name is valid */
     static boolean portName(ObjectProblems problems, String field, String name) {
-        String why = null;
-        if (name.length() > LONGEST_PORT_NAME) {
-            why = "must be no more than 15 characters";
+        String reason = null;
+        if (name.length() > MAX_PORT_NAME_LENGTH) {
+            reason = "must be no more than 15 characters";
         } else if (!PORT_NAME.matcher(name).matches()) {
-            why = "must contain only alpha-numeric characters (a-z, 0-9), and hyphens (-)";
+            reason = "must contain only alpha-numeric characters (a-z, 0-9), and hyphens (-)";
         } else if (!LETTER.matcher(name).find()) {
-            why = "must contain at least one letter (a-z)";
+            reason = "must contain at least one letter (a-z)";
         } else if (name.contains("--")) {
-            why = "must not contain consecutive hyphens";
+            reason = "must not contain consecutive hyphens";
         } else if (name.startsWith("-") || name.endsWith("-")) {
-            why = "must not begin or end with a hyphen";
+            reason = "must not begin or end with a hyphen";
         }
-        if (why != null) {
-            problems.invalid(field, name, why);
+        if (reason != null) {
+            problems.invalid(field, name, reason);
         }
-        return why == null;
+        return reason == null;
     }
 }

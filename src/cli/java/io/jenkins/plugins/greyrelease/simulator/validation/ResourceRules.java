@@ -20,7 +20,7 @@ final class ResourceRules {
         requests.forEach((name, request) -> {
             amount(problems, path + ".requests[" + name + "]", name, request);
             Quantity limit = limits.get(name);
-            boolean exact = !mayExceed(name);
+            boolean exact = !isOvercommittable(name);
             if (limit == null) {
                 if (exact) {
                     problems.add(
@@ -28,10 +28,10 @@ final class ResourceRules {
                 }
                 return;
             }
-            int more = request.getNumericalAmount().compareTo(limit.getNumericalAmount());
-            if (exact && more != 0) {
+            int comparison = request.getNumericalAmount().compareTo(limit.getNumericalAmount());
+            if (exact && comparison != 0) {
                 problems.invalid(path + ".requests", request, "must be equal to " + name + " limit of " + limit);
-            } else if (more > 0) {
+            } else if (comparison > 0) {
                 problems.invalid(
                         path + ".requests", request, "must be less than or equal to " + name + " limit of " + limit);
             }
@@ -48,7 +48,7 @@ final class ResourceRules {
     }
 
     /** Whether the resource can be overcommitted. Devices and huge pages cannot. */
-    private static boolean mayExceed(String name) {
+    private static boolean isOvercommittable(String name) {
         return !name.startsWith("hugepages-") && (!name.contains("/") || name.contains("kubernetes.io/"));
     }
 }

@@ -27,7 +27,7 @@ public final class Validation {
         NameRules.check(problems, object);
         metadata(problems, object);
         spec(problems, object);
-        problems.refuse(request);
+        problems.throwIfAny(request);
         CustomResources.callWebhook(request, ObjectShape.get(object, "spec"));
     }
 
@@ -48,27 +48,27 @@ public final class Validation {
         }
         metadata(problems, after);
         finalizers(problems, before, after);
-        if (before instanceof ConfigMap was && after instanceof ConfigMap is) {
-            ConfigMapRules.checkUpdate(problems, was, is);
+        if (before instanceof ConfigMap oldMap && after instanceof ConfigMap newMap) {
+            ConfigMapRules.checkUpdate(problems, oldMap, newMap);
         }
         if (newSpec) {
             ImmutableFields.check(problems, before, after);
-            if (WorkloadRules.makeEqualPods(before, after)) {
+            if (WorkloadRules.hasSameSelectorAndTemplate(before, after)) {
                 WorkloadRules.checkNumbers(problems, after);
             } else {
                 spec(problems, after);
             }
         }
-        problems.refuse(request);
+        problems.throwIfAny(request);
         CustomResources.callWebhook(request, ObjectShape.get(after, "spec"));
     }
 
     /** Unchanged labels were already validated when they were stored. */
     private static Map<String, String> changedLabels(HasMetadata before, HasMetadata after) {
-        Map<String, String> had = before.getMetadata().getLabels();
+        Map<String, String> previous = before.getMetadata().getLabels();
         Map<String, String> changed = new LinkedHashMap<>();
         after.getMetadata().getLabels().forEach((key, value) -> {
-            if (value == null || !value.equals(had.get(key))) {
+            if (value == null || !value.equals(previous.get(key))) {
                 changed.put(key, value);
             }
         });
@@ -99,9 +99,9 @@ public final class Validation {
         if (after.getMetadata().getDeletionTimestamp() == null) {
             return;
         }
-        List<String> had = before.getMetadata().getFinalizers();
+        List<String> previous = before.getMetadata().getFinalizers();
         List<String> added = after.getMetadata().getFinalizers().stream()
-                .filter(f -> !had.contains(f))
+                .filter(f -> !previous.contains(f))
                 .toList();
         if (!added.isEmpty()) {
             problems.add(

@@ -18,7 +18,7 @@ import java.util.TreeSet;
 /** Validates the volumes of a pod. */
 final class VolumeRules {
 
-    private static final int HIGHEST_MODE = 0777;
+    private static final int MAX_FILE_MODE = 0777;
 
     private final ObjectProblems problems;
 
@@ -132,7 +132,7 @@ final class VolumeRules {
     }
 
     private void mode(String field, Integer mode) {
-        if (mode != null && (mode < 0 || mode > HIGHEST_MODE)) {
+        if (mode != null && (mode < 0 || mode > MAX_FILE_MODE)) {
             problems.invalid(field, mode, "must be a number between 0 and 0777 (octal), both inclusive");
         }
     }

@@ -27,14 +27,14 @@ final class WorkloadRules {
      * Whether an update leaves the selector and template unchanged. Most updates do, so that these fields need not be
      * validated again.
      */
-    static boolean makeEqualPods(HasMetadata before, HasMetadata after) {
-        Object was = ObjectShape.get(before, "spec");
-        Object is = ObjectShape.get(after, "spec");
+    static boolean hasSameSelectorAndTemplate(HasMetadata before, HasMetadata after) {
+        Object oldSpec = ObjectShape.get(before, "spec");
+        Object newSpec = ObjectShape.get(after, "spec");
         return (after instanceof Deployment || after instanceof ReplicaSet)
-                && was != null
-                && is != null
-                && Objects.equals(ObjectShape.get(was, "selector"), ObjectShape.get(is, "selector"))
-                && Objects.equals(ObjectShape.get(was, "template"), ObjectShape.get(is, "template"));
+                && oldSpec != null
+                && newSpec != null
+                && Objects.equals(ObjectShape.get(oldSpec, "selector"), ObjectShape.get(newSpec, "selector"))
+                && Objects.equals(ObjectShape.get(oldSpec, "template"), ObjectShape.get(newSpec, "template"));
     }
 
     /** Checks the fields other than selector and template. */

@@ -20,24 +20,28 @@ import java.util.function.Consumer;
  * @param after the time from the start of the gate to its verdict
  * @param counted the counts up to the verdict
  */
-public record GateReplay(String verdict, String leads, String words, Duration after, VersionCounts counted) {
+public record GateReplay(String verdict, String action, String description, Duration after, VersionCounts counted) {
 
     /**
      * Replays the gate by querying past counter values, one reading at a time.
      *
-     * @param places the metrics of each cluster in which both versions ran
+     * @param clusterMetrics the metrics of each cluster in which both versions ran
      * @param from the start time of the gate
      */
     public static CompletableFuture<GateReplay> of(
-            MetricGateArgs args, List<VersionMetrics> places, Instant from, Scheduler scheduler, Consumer<String> log) {
+            MetricGateArgs args,
+            List<VersionMetrics> clusterMetrics,
+            Instant from,
+            Scheduler scheduler,
+            Consumer<String> log) {
         PastTime past = new PastTime(from, scheduler);
-        RequestCounts counts = new RequestCounts(args, places, from, () -> Optional.of(past.now()), Map::of);
+        RequestCounts counts = new RequestCounts(args, clusterMetrics, from, () -> Optional.of(past.now()), Map::of);
         GateWatch watch = new GateWatch(args.terms(), counts, false, past, log);
         return watch.start()
                 .thenApply(verdict -> new GateReplay(
                         verdict.name(),
-                        verdict.leads().words(),
-                        verdict.describe(RequestCounts.figures(watch.sums().get(0))),
+                        verdict.action().describe(),
+                        verdict.describe(RequestCounts.describe(watch.sums().get(0))),
                         past.elapsed(),
                         watch.sums().get(0)));
     }

@@ -81,7 +81,7 @@ public record Budget(PodDisruptionBudget object) {
     }
 
     /** Whether unready pods may always be evicted. */
-    public boolean letsUnhealthyGo() {
+    public boolean allowsUnhealthyEviction() {
         return "AlwaysAllow".equals(spec().getUnhealthyPodEvictionPolicy());
     }
 
@@ -89,7 +89,7 @@ public record Budget(PodDisruptionBudget object) {
      * Returns the status, or empty if it has not been computed for the current generation. Until then, no pod may be
      * evicted.
      */
-    public Optional<Standing> standing() {
+    public Optional<Standing> currentStatus() {
         PodDisruptionBudgetStatus status = object.getStatus();
         Long generation = object.getMetadata().getGeneration();
         if (status == null
@@ -105,7 +105,7 @@ public record Budget(PodDisruptionBudget object) {
     }
 
     /** Returns the message of a SyncFailed condition. No pod may be evicted while that condition holds. */
-    public Optional<String> uncountable() {
+    public Optional<String> syncFailure() {
         PodDisruptionBudgetStatus status = object.getStatus();
         if (status == null || status.getConditions() == null) {
             return Optional.empty();

@@ -29,7 +29,7 @@ public record BudgetFinding(Flaw flaw, List<String> apps, List<String> budgets, 
     }
 
     /** Formats the finding for a log. */
-    public String words() {
+    public String describe() {
         return problem + "; " + advice;
     }
 }

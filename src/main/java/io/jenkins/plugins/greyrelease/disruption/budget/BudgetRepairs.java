@@ -21,20 +21,20 @@ import java.util.stream.Stream;
 final class BudgetRepairs {
     private static final String PREFIX = Budget.OURS + "-";
 
-    private final BudgetSnapshot objects;
+    private final BudgetSnapshot snapshot;
     private final Budgets budgets;
-    private final BudgetTerms wanted;
+    private final BudgetTerms desired;
     private final List<BudgetRepair> repairs = new ArrayList<>();
 
-    private BudgetRepairs(BudgetSnapshot objects, BudgetTerms wanted) {
-        this.objects = objects;
-        this.budgets = Budgets.of(objects.budgets());
-        this.wanted = wanted;
+    private BudgetRepairs(BudgetSnapshot snapshot, BudgetTerms desired) {
+        this.snapshot = snapshot;
+        this.budgets = Budgets.of(snapshot.budgets());
+        this.desired = desired;
     }
 
-    static List<BudgetRepair> of(BudgetSnapshot objects, BudgetTerms wanted, Optional<String> only) {
-        BudgetRepairs all = new BudgetRepairs(objects, wanted);
-        List<GuardedApp> apps = GuardedApp.of(objects.deployments(), List.of());
+    static List<BudgetRepair> of(BudgetSnapshot snapshot, BudgetTerms desired, Optional<String> only) {
+        BudgetRepairs all = new BudgetRepairs(snapshot, desired);
+        List<GuardedApp> apps = GuardedApp.of(snapshot.deployments(), List.of());
         apps.stream()
                 .filter(app -> only.isEmpty() || app.name().equals(only.get()))
                 .forEach(all::app);
@@ -48,9 +48,10 @@ final class BudgetRepairs {
     }
 
     private void app(GuardedApp app) {
-        List<Budget> over = over(app);
-        List<Budget> ours = over.stream().filter(Budget::isOurs).toList();
-        Optional<Budget> others = over.stream().filter(each -> !each.isOurs()).findFirst();
+        List<Budget> covering = covering(app);
+        List<Budget> ours = covering.stream().filter(Budget::isOurs).toList();
+        Optional<Budget> others =
+                covering.stream().filter(each -> !each.isOurs()).findFirst();
         if (others.isPresent()) {
             ours.forEach(each ->
                     remove(each, "PodDisruptionBudget/" + others.get().name() + " covers " + app.title() + " too"));
@@ -63,36 +64,37 @@ final class BudgetRepairs {
                         kept.filter(one -> one.name().equals(each.name())).isEmpty())
                 .forEach(each -> remove(each, "another of ours covers " + app.title()));
         if (kept.isEmpty()) {
-            repairs.add(new BudgetRepair.Create(fresh(app), "made for " + app.title() + " (" + wanted.words() + ")"));
-        } else if (kept.get().isOurs() && !isAsWanted(kept.get(), app)) {
+            repairs.add(new BudgetRepair.Create(
+                    newBudget(app), "made for " + app.title() + " (" + desired.describe() + ")"));
+        } else if (kept.get().isOurs() && !isUpToDate(kept.get(), app)) {
             repairs.add(new BudgetRepair.Change(
                     kept.get().object(),
                     changed(kept.get(), app),
-                    "changed for " + app.title() + " (" + kept.get().terms().words() + " before, now " + wanted.words()
-                            + ")"));
+                    "changed for " + app.title() + " (" + kept.get().terms().describe() + " before, now "
+                            + desired.describe() + ")"));
         }
     }
 
     /** Returns the budgets that cover the app's pod template or its existing pods. */
-    private List<Budget> over(GuardedApp app) {
-        Stream<Budget> made = budgets.over(objects.namespace(), app.labels()).stream();
-        Stream<Budget> there =
-                objects.pods().stream().filter(app::has).flatMap((Pod pod) -> budgets.over(pod).stream());
-        return Stream.concat(made, there).distinct().toList();
+    private List<Budget> covering(GuardedApp app) {
+        Stream<Budget> forTemplate = budgets.over(snapshot.namespace(), app.labels()).stream();
+        Stream<Budget> forExistingPods =
+                snapshot.pods().stream().filter(app::has).flatMap((Pod pod) -> budgets.covering(pod).stream());
+        return Stream.concat(forTemplate, forExistingPods).distinct().toList();
     }
 
     private Optional<Budget> named(String name) {
         return budgets.all().stream().filter(each -> each.name().equals(name)).findFirst();
     }
 
-    private void remove(Budget budget, String why) {
-        repairs.add(new BudgetRepair.Remove(budget.object(), "removed, since " + why));
+    private void remove(Budget budget, String reason) {
+        repairs.add(new BudgetRepair.Remove(budget.object(), "removed, since " + reason));
     }
 
-    private PodDisruptionBudget fresh(GuardedApp app) {
+    private PodDisruptionBudget newBudget(GuardedApp app) {
         return new PodDisruptionBudgetBuilder()
                 .withNewMetadata()
-                .withNamespace(objects.namespace())
+                .withNamespace(snapshot.namespace())
                 .withName(PREFIX + app.name())
                 .addToLabels(Budget.MANAGED_BY, Budget.OURS)
                 .withOwnerReferences(new OwnerReferenceBuilder()
@@ -114,7 +116,7 @@ final class BudgetRepairs {
 
     /** Unready pods may always be evicted, so that a broken app does not block a drain. */
     private PodDisruptionBudgetSpec spec(GuardedApp app) {
-        String amount = wanted.amount();
+        String amount = desired.amount();
         return new PodDisruptionBudgetSpecBuilder()
                 .withSelector(app.selector())
                 .withMaxUnavailable(
@@ -126,12 +128,12 @@ final class BudgetRepairs {
     /**
      * A server that does not support unhealthyPodEvictionPolicy drops the field, which does not count as a difference.
      */
-    private boolean isAsWanted(Budget budget, GuardedApp app) {
+    private boolean isUpToDate(Budget budget, GuardedApp app) {
         String policy = budget.object().getSpec() == null
                 ? null
                 : budget.object().getSpec().getUnhealthyPodEvictionPolicy();
         return app.selector().equals(budget.selector())
-                && wanted.equals(budget.terms())
+                && desired.equals(budget.terms())
                 && !"IfHealthyBudget".equals(policy);
     }
 }

@@ -23,14 +23,14 @@ public record BudgetReview(
     /**
      * Reviews a namespace.
      *
-     * @param wanted the terms for new budgets
+     * @param desired the terms for new budgets
      * @param app the only Deployment to review; empty for all
      */
-    public static BudgetReview of(BudgetSnapshot objects, BudgetTerms wanted, Optional<String> app) {
-        List<BudgetRepair> repairs = BudgetRepairs.of(objects, wanted, app);
-        List<BudgetFinding> findings = BudgetRules.findings(objects, app);
-        List<BudgetFinding> left = repairs.isEmpty() ? findings : BudgetRules.findings(objects.after(repairs), app);
-        int apps = (int) GuardedApp.of(objects.deployments(), List.of()).stream()
+    public static BudgetReview of(BudgetSnapshot snapshot, BudgetTerms desired, Optional<String> app) {
+        List<BudgetRepair> repairs = BudgetRepairs.of(snapshot, desired, app);
+        List<BudgetFinding> findings = BudgetRules.findings(snapshot, app);
+        List<BudgetFinding> left = repairs.isEmpty() ? findings : BudgetRules.findings(snapshot.after(repairs), app);
+        int apps = (int) GuardedApp.of(snapshot.deployments(), List.of()).stream()
                 .filter(each -> app.isEmpty() || each.name().equals(app.get()))
                 .count();
         return new BudgetReview(apps, findings, repairs, left);

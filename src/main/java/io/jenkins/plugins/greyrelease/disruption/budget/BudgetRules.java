@@ -19,35 +19,35 @@ final class BudgetRules {
     private final Optional<String> only;
     private final List<BudgetFinding> findings = new ArrayList<>();
 
-    private BudgetRules(BudgetSnapshot objects, Optional<String> only) {
-        this.budgets = Budgets.of(objects.budgets());
-        this.apps = GuardedApp.of(objects.deployments(), objects.statefulSets()).stream()
-                .map(app -> app.isDeployment() && objects.minimums().containsKey(app.name())
-                        ? app.scaledTo(objects.minimums().get(app.name()))
+    private BudgetRules(BudgetSnapshot snapshot, Optional<String> only) {
+        this.budgets = Budgets.of(snapshot.budgets());
+        this.apps = GuardedApp.of(snapshot.deployments(), snapshot.statefulSets()).stream()
+                .map(app -> app.isDeployment() && snapshot.minimums().containsKey(app.name())
+                        ? app.scaledTo(snapshot.minimums().get(app.name()))
                         : app)
                 .toList();
-        this.pods = objects.pods().stream().filter(PodState::active).toList();
+        this.pods = snapshot.pods().stream().filter(PodState::active).toList();
         this.only = only;
     }
 
     /** Returns the findings, most severe first. */
-    static List<BudgetFinding> findings(BudgetSnapshot objects, Optional<String> only) {
-        BudgetRules rules = new BudgetRules(objects, only);
-        rules.apps.stream().filter(rules::isMeant).forEach(rules::app);
+    static List<BudgetFinding> findings(BudgetSnapshot snapshot, Optional<String> only) {
+        BudgetRules rules = new BudgetRules(snapshot, only);
+        rules.apps.stream().filter(rules::isSelected).forEach(rules::app);
         rules.budgets.all().stream().filter(rules::isMeant).forEach(rules::budget);
         rules.findings.sort(Comparator.comparing(
                 finding -> finding.flaw() == Flaw.BLOCKING ? 0 : finding.flaw() == Flaw.MISSING ? 1 : 2));
         return rules.findings;
     }
 
-    private boolean isMeant(GuardedApp app) {
+    private boolean isSelected(GuardedApp app) {
         return only.isEmpty() || app.isDeployment() && app.name().equals(only.get());
     }
 
     private boolean isMeant(Budget budget) {
         return only.isEmpty()
                 || apps.stream()
-                        .filter(this::isMeant)
+                        .filter(this::isSelected)
                         .anyMatch(app -> budget.covers(app.labels())
                                 || pods.stream()
                                         .anyMatch(pod -> app.has(pod)
@@ -58,20 +58,21 @@ final class BudgetRules {
     private void app(GuardedApp app) {
         List<Pod> own = pods.stream().filter(app::has).toList();
         List<Budget> covering = budgets.over(app.object().getMetadata().getNamespace(), app.labels());
-        Set<String> several = several(own, covering);
-        long uncovered = own.stream().filter(pod -> budgets.over(pod).isEmpty()).count();
-        if (!several.isEmpty()) {
-            found(
+        Set<String> overlapping = overlapping(own, covering);
+        long uncovered =
+                own.stream().filter(pod -> budgets.covering(pod).isEmpty()).count();
+        if (!overlapping.isEmpty()) {
+            addFinding(
                     Flaw.BLOCKING,
                     List.of(app.title()),
-                    List.copyOf(several),
-                    "several budgets (" + String.join(", ", several) + ") cover the same pods of " + app.title()
+                    List.copyOf(overlapping),
+                    "several budgets (" + String.join(", ", overlapping) + ") cover the same pods of " + app.title()
                             + ": Kubernetes then evicts none of them and answers with an error (500)",
                     "keep one of them");
         } else if (covering.isEmpty()) {
             missing(app, own.size(), own.size() - uncovered);
         } else if (uncovered > 0) {
-            found(
+            addFinding(
                     Flaw.DOUBTFUL,
                     List.of(app.title()),
                     List.of(covering.get(0).name()),
@@ -82,13 +83,13 @@ final class BudgetRules {
     }
 
     /** Returns the names of the budgets that cover the same pod, or an empty set if there is no overlap. */
-    private Set<String> several(List<Pod> own, List<Budget> covering) {
+    private Set<String> overlapping(List<Pod> own, List<Budget> covering) {
         Set<String> names = new TreeSet<>();
         if (covering.size() > 1) {
             covering.forEach(each -> names.add(each.name()));
         }
         for (Pod pod : own) {
-            List<Budget> over = budgets.over(pod);
+            List<Budget> over = budgets.covering(pod);
             if (over.size() > 1) {
                 over.forEach(each -> names.add(each.name()));
             }
@@ -98,7 +99,7 @@ final class BudgetRules {
 
     private void missing(GuardedApp app, int all, long covered) {
         boolean some = covered > 0;
-        found(
+        addFinding(
                 app.isDeployment() ? Flaw.MISSING : Flaw.DOUBTFUL,
                 List.of(app.title()),
                 List.of(),
@@ -115,7 +116,7 @@ final class BudgetRules {
 
     private void budget(Budget budget) {
         if (budget.selector() == null) {
-            found(
+            addFinding(
                     Flaw.DOUBTFUL,
                     List.of(),
                     List.of(budget.name()),
@@ -125,7 +126,7 @@ final class BudgetRules {
         }
         Covered covered = covered(budget);
         if (covered.apps.isEmpty() && covered.strays.isEmpty()) {
-            found(
+            addFinding(
                     Flaw.DOUBTFUL,
                     List.of(),
                     List.of(budget.name()),
@@ -133,11 +134,11 @@ final class BudgetRules {
                     "give it the selector of the Deployment that it is meant for, or delete it");
             return;
         }
-        tooMuch(budget, covered);
+        checkTooBroad(budget, covered);
         if (covered.expected(budget) > 0 && budget.terms().slack(covered.expected(budget)) == 0) {
-            blocks(budget, covered);
+            reportBlocking(budget, covered);
         } else {
-            counted(budget, covered);
+            checkStatus(budget, covered);
         }
     }
 
@@ -156,7 +157,7 @@ final class BudgetRules {
          * controllers' replicas.
          */
         int expected(Budget budget) {
-            int wanted = apps.stream().mapToInt(GuardedApp::fewest).sum();
+            int wanted = apps.stream().mapToInt(GuardedApp::minReplicas).sum();
             return counts(budget) ? wanted + strays.size() : wanted;
         }
 
@@ -188,9 +189,9 @@ final class BudgetRules {
                 apps.stream().filter(app -> budget.covers(app.labels())).toList(), strays);
     }
 
-    private void tooMuch(Budget budget, Covered covered) {
+    private void checkTooBroad(Budget budget, Covered covered) {
         if (budget.coversEverything() || covered.apps.size() > 1) {
-            found(
+            addFinding(
                     Flaw.DOUBTFUL,
                     covered.titles(),
                     List.of(budget.name()),
@@ -202,7 +203,7 @@ final class BudgetRules {
         }
         List<String> unmanaged = unmanaged(budget);
         if (!unmanaged.isEmpty() && !Covered.counts(budget)) {
-            found(
+            addFinding(
                     Flaw.DOUBTFUL,
                     covered.titles(),
                     List.of(budget.name()),
@@ -212,13 +213,13 @@ final class BudgetRules {
         }
     }
 
-    private void blocks(Budget budget, Covered covered) {
+    private void reportBlocking(Budget budget, Covered covered) {
         int expected = covered.expected(budget);
         String of = covered.titles().isEmpty() ? "its pods" : String.join(" and ", covered.titles());
         String advice = expected == 1
                 ? "run at least 2 pods, or let the one go: maxUnavailable: 50% of 1 is 1"
                 : "let at least one go, such as maxUnavailable: 50%";
-        found(
+        addFinding(
                 Flaw.BLOCKING,
                 covered.titles(),
                 List.of(budget.name()),
@@ -233,44 +234,44 @@ final class BudgetRules {
     /** Returns a note if the autoscaler's minimum differs from the current replica count. */
     private static String minimum(Covered covered) {
         int now = covered.apps.stream().mapToInt(GuardedApp::replicas).sum();
-        int fewest = covered.apps.stream().mapToInt(GuardedApp::fewest).sum();
+        int fewest = covered.apps.stream().mapToInt(GuardedApp::minReplicas).sum();
         return now == fewest ? "" : " pods at the autoscaler's minimum (" + now + " run now)";
     }
 
     /** Checks the budget's status. A budget that has not been created yet has none. */
-    private void counted(Budget budget, Covered covered) {
+    private void checkStatus(Budget budget, Covered covered) {
         if (budget.object().getMetadata().getResourceVersion() == null) {
             return;
         }
-        Optional<Budget.Standing> standing = budget.standing();
-        if (budget.uncountable().isPresent()) {
-            found(
+        Optional<Budget.Standing> status = budget.currentStatus();
+        if (budget.syncFailure().isPresent()) {
+            addFinding(
                     Flaw.BLOCKING,
                     covered.titles(),
                     List.of(budget.name()),
                     title(budget) + " lets no pod go, since Kubernetes cannot count its pods ("
-                            + budget.uncountable().get() + ")",
+                            + budget.syncFailure().get() + ")",
                     "select pods of Deployments only, or give minAvailable as a number");
-        } else if (standing.isEmpty()) {
-            found(
+        } else if (status.isEmpty()) {
+            addFinding(
                     Flaw.DOUBTFUL,
                     covered.titles(),
                     List.of(budget.name()),
                     title(budget) + " has not been counted since it was made or changed: until then it lets no pod go",
                     "wait a moment; if it stays like this, look at the kube-controller-manager");
-        } else if (standing.get().expected() > 0 && standing.get().allowed() == 0) {
-            now(budget, covered, standing.get());
+        } else if (status.get().expected() > 0 && status.get().allowed() == 0) {
+            reportCurrentlyBlocked(budget, covered, status.get());
         }
     }
 
-    private void now(Budget budget, Covered covered, Budget.Standing standing) {
-        boolean held = standing.healthy() < standing.needed() && !budget.letsUnhealthyGo();
-        found(
+    private void reportCurrentlyBlocked(Budget budget, Covered covered, Budget.Standing status) {
+        boolean held = status.healthy() < status.needed() && !budget.allowsUnhealthyEviction();
+        addFinding(
                 Flaw.DOUBTFUL,
                 covered.titles(),
                 List.of(budget.name()),
-                title(budget) + " lets no pod go right now: it needs " + standing.needed() + " healthy pods and has "
-                        + standing.healthy() + " of " + standing.expected(),
+                title(budget) + " lets no pod go right now: it needs " + status.needed() + " healthy pods and has "
+                        + status.healthy() + " of " + status.expected(),
                 held
                         ? "see why the others are not ready; with unhealthyPodEvictionPolicy: AlwaysAllow those could"
                                 + " at least be evicted"
@@ -278,10 +279,10 @@ final class BudgetRules {
     }
 
     private static String title(Budget budget) {
-        return "PodDisruptionBudget/" + budget.name() + " (" + budget.terms().words() + ")";
+        return "PodDisruptionBudget/" + budget.name() + " (" + budget.terms().describe() + ")";
     }
 
-    private void found(Flaw flaw, List<String> titles, List<String> names, String problem, String advice) {
+    private void addFinding(Flaw flaw, List<String> titles, List<String> names, String problem, String advice) {
         findings.add(new BudgetFinding(flaw, titles, names, problem, advice));
     }
 }

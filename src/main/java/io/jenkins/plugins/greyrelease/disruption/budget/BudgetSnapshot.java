@@ -40,14 +40,14 @@ public record BudgetSnapshot(
             if (repair instanceof BudgetRepair.Create create) {
                 left.add(create.budget());
             } else if (repair instanceof BudgetRepair.Change change) {
-                left.add(unseen(change.budget()));
+                left.add(withoutStatus(change.budget()));
             }
         }
         return new BudgetSnapshot(namespace, deployments, statefulSets, pods, left, minimums);
     }
 
     /** Strips the resourceVersion and status, because the cluster has not computed a status for the changed budget. */
-    private static PodDisruptionBudget unseen(PodDisruptionBudget budget) {
+    private static PodDisruptionBudget withoutStatus(PodDisruptionBudget budget) {
         return new PodDisruptionBudgetBuilder(budget)
                 .withMetadata(new ObjectMetaBuilder(budget.getMetadata())
                         .withResourceVersion(null)

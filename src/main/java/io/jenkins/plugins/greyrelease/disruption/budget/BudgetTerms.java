@@ -71,7 +71,7 @@ public record BudgetTerms(Measure measure, String amount) {
     }
 
     /** Formats the terms as in a manifest, such as {@code maxUnavailable: 1}. */
-    public String words() {
+    public String describe() {
         return measure == Measure.NONE ? "neither maxUnavailable nor minAvailable" : measure.field + ": " + amount;
     }
 

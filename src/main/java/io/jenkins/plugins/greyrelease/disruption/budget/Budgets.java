@@ -39,7 +39,7 @@ public final class Budgets {
      * Returns the budgets that cover a pod, sorted by name. If there are several, the eviction API always fails with
      * status 500.
      */
-    public List<Budget> over(Pod pod) {
+    public List<Budget> covering(Pod pod) {
         return over(pod.getMetadata().getNamespace(), pod.getMetadata().getLabels());
     }
 
@@ -61,12 +61,12 @@ public final class Budgets {
     }
 
     private static String bucket(Budget budget) {
-        Map<String, String> wanted =
+        Map<String, String> matchLabels =
                 budget.selector() == null ? null : budget.selector().getMatchLabels();
-        if (wanted == null || wanted.isEmpty()) {
+        if (matchLabels == null || matchLabels.isEmpty()) {
             return budget.namespace();
         }
-        Map.Entry<String, String> first = new TreeMap<>(wanted).firstEntry();
+        Map.Entry<String, String> first = new TreeMap<>(matchLabels).firstEntry();
         return bucket(budget.namespace(), first.getKey(), first.getValue());
     }
 

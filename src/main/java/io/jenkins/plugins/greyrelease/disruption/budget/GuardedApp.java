@@ -32,7 +32,7 @@ record GuardedApp(
         LabelSelector selector,
         Map<String, String> labels,
         int replicas,
-        int fewest) {
+        int minReplicas) {
 
     /**
      * Returns the apps of a namespace, Deployments first and sorted by name. Objects that are being deleted are
@@ -41,12 +41,12 @@ record GuardedApp(
     static List<GuardedApp> of(List<Deployment> deployments, List<StatefulSet> statefulSets) {
         List<GuardedApp> apps = new ArrayList<>();
         deployments.stream()
-                .filter(GuardedApp::stays)
-                .filter(each -> ownersOf(each, deployments).isEmpty())
+                .filter(GuardedApp::isNotDeleted)
+                .filter(each -> stableOf(each, deployments).isEmpty())
                 .sorted(Comparator.comparing(each -> each.getMetadata().getName()))
                 .forEach(each -> apps.add(of(each, deployments)));
         statefulSets.stream()
-                .filter(GuardedApp::stays)
+                .filter(GuardedApp::isNotDeleted)
                 .sorted(Comparator.comparing(each -> each.getMetadata().getName()))
                 .forEach(each -> apps.add(new GuardedApp(
                         each,
@@ -60,7 +60,7 @@ record GuardedApp(
 
     private static GuardedApp of(Deployment own, List<Deployment> all) {
         int canaries = all.stream()
-                .filter(each -> ownersOf(each, List.of(own)).isPresent())
+                .filter(each -> stableOf(each, List.of(own)).isPresent())
                 .mapToInt(Workloads::replicas)
                 .sum();
         int replicas = Workloads.replicas(own) + canaries;
@@ -69,7 +69,7 @@ record GuardedApp(
     }
 
     /** Returns the stable Deployment if the given Deployment is a canary. */
-    private static Optional<Deployment> ownersOf(Deployment canary, List<Deployment> all) {
+    private static Optional<Deployment> stableOf(Deployment canary, List<Deployment> all) {
         String release = label(canary, ReleaseLabels.RELEASE);
         if (release == null || !Workloads.isCanary(canary)) {
             return Optional.empty();
@@ -84,7 +84,7 @@ record GuardedApp(
         return labels == null ? null : labels.get(key);
     }
 
-    private static boolean stays(HasMetadata object) {
+    private static boolean isNotDeleted(HasMetadata object) {
         return object.getMetadata().getDeletionTimestamp() == null;
     }
 

@@ -13,11 +13,11 @@ final class IndexedRoundTask {
     /** The rack of each node. */
     final int[] rack;
     /** The node of each pod, or -1 if unknown. */
-    final int[] home;
+    final int[] nodeOfPod;
     /** The budgets of each pod. */
     final int[][] budgets;
     /** The number of pods that each budget allows to be evicted at once, at least 1. */
-    final int[] atOnce;
+    final int[] maxUnavailable;
     /** The rack names by index, sorted. */
     final List<String> racks;
 
@@ -39,10 +39,10 @@ final class IndexedRoundTask {
                 .toArray();
         Map<String, Integer> budgetNumbers = new LinkedHashMap<>();
         task.allowances().forEach(each -> budgetNumbers.put(each.id(), budgetNumbers.size()));
-        atOnce = task.allowances().stream()
-                .mapToInt(each -> Math.max(1, each.atOnce()))
+        maxUnavailable = task.allowances().stream()
+                .mapToInt(each -> Math.max(1, each.maxUnavailable()))
                 .toArray();
-        home = task.tenants().stream()
+        nodeOfPod = task.tenants().stream()
                 .mapToInt(each -> nodeNumbers.getOrDefault(each.node(), -1))
                 .toArray();
         budgets = task.tenants().stream()
@@ -86,7 +86,7 @@ final class IndexedRoundTask {
     /** Returns the number of pods per budget on each node, as flattened (budget, count) pairs. */
     int[][] counts(List<List<Integer>> residents) {
         int[][] counts = new int[nodes()][];
-        int[] tally = new int[atOnce.length];
+        int[] tally = new int[maxUnavailable.length];
         for (int node = 0; node < nodes(); node++) {
             int[] met = new int[residents.get(node).size() * 2 + 2];
             int found = 0;
@@ -114,9 +114,9 @@ final class IndexedRoundTask {
         for (int node = 0; node < nodes(); node++) {
             residents.add(new ArrayList<>());
         }
-        for (int pod = 0; pod < home.length; pod++) {
-            if (home[pod] >= 0) {
-                residents.get(home[pod]).add(pod);
+        for (int pod = 0; pod < nodeOfPod.length; pod++) {
+            if (nodeOfPod[pod] >= 0) {
+                residents.get(nodeOfPod[pod]).add(pod);
             }
         }
         return residents;

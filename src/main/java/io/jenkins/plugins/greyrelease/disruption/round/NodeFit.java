@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
  */
 public record NodeFit(Map<String, String> selector, List<NodeSelectorTerm> terms, List<Toleration> tolerations) {
     private static final String HOSTNAME = "kubernetes.io/hostname";
-    private static final long USUAL_PODS = 110;
+    private static final long DEFAULT_MAX_PODS = 110;
     private static final Pattern INTEGER = Pattern.compile("-?\\d{1,18}");
 
     public static NodeFit of(PodSpec pod) {
@@ -32,7 +32,7 @@ public record NodeFit(Map<String, String> selector, List<NodeSelectorTerm> terms
     }
 
     /** Whether a required anti-affinity keeps the app's pods on different nodes. */
-    public static boolean apart(PodSpec pod) {
+    public static boolean hasHostAntiAffinity(PodSpec pod) {
         Affinity affinity = pod.getAffinity();
         return affinity != null
                 && affinity.getPodAntiAffinity() != null
@@ -42,7 +42,7 @@ public record NodeFit(Map<String, String> selector, List<NodeSelectorTerm> terms
     }
 
     /** Returns the pod's requests as the scheduler counts them. */
-    public static ResourceAmount wants(PodSpec pod) {
+    public static ResourceAmount requests(PodSpec pod) {
         Map<String, BigDecimal> requests = PodResources.requests(pod);
         return new ResourceAmount(
                 requests.getOrDefault("cpu", BigDecimal.ZERO)
@@ -53,14 +53,15 @@ public record NodeFit(Map<String, String> selector, List<NodeSelectorTerm> terms
     }
 
     /** Returns the node's allocatable resources, without subtracting its current pods. */
-    public static ResourceAmount room(Node node) {
-        Map<String, Quantity> has = node.getStatus() == null || node.getStatus().getAllocatable() == null
-                ? Map.of()
-                : node.getStatus().getAllocatable();
+    public static ResourceAmount allocatable(Node node) {
+        Map<String, Quantity> allocatable =
+                node.getStatus() == null || node.getStatus().getAllocatable() == null
+                        ? Map.of()
+                        : node.getStatus().getAllocatable();
         return new ResourceAmount(
-                amount(has.get("cpu"), 1000),
-                amount(has.get("memory"), 1),
-                has.containsKey("pods") ? amount(has.get("pods"), 1) : USUAL_PODS);
+                amount(allocatable.get("cpu"), 1000),
+                amount(allocatable.get("memory"), 1),
+                allocatable.containsKey("pods") ? amount(allocatable.get("pods"), 1) : DEFAULT_MAX_PODS);
     }
 
     /** Scales a quantity by {@code unit}: 250m of CPU with a unit of 1000 is 250. */
@@ -82,7 +83,8 @@ public record NodeFit(Map<String, String> selector, List<NodeSelectorTerm> terms
         Map<String, String> labels =
                 Objects.requireNonNullElse(node.getMetadata().getLabels(), Map.of());
         return labels.entrySet().containsAll(selector.entrySet())
-                && (terms.isEmpty() || terms.stream().anyMatch(term -> matches(term, labels) && matchesName(term, node)));
+                && (terms.isEmpty()
+                        || terms.stream().anyMatch(term -> matches(term, labels) && matchesName(term, node)));
     }
 
     private static List<NodeSelectorTerm> terms(Affinity affinity) {
@@ -104,25 +106,27 @@ public record NodeFit(Map<String, String> selector, List<NodeSelectorTerm> terms
     private static boolean matchesName(NodeSelectorTerm term, Node node) {
         return term.getMatchFields() == null
                 || term.getMatchFields().stream()
-                        .allMatch(each -> meets(each, Map.of("metadata.name", node.getMetadata().getName())));
+                        .allMatch(each -> meets(
+                                each, Map.of("metadata.name", node.getMetadata().getName())));
     }
 
-    private static boolean meets(NodeSelectorRequirement wanted, Map<String, String> labels) {
-        String value = labels.get(wanted.getKey());
-        return switch (wanted.getOperator()) {
-            case "In" -> value != null && wanted.getValues().contains(value);
-            case "NotIn" -> value == null || !wanted.getValues().contains(value);
+    private static boolean meets(NodeSelectorRequirement requirement, Map<String, String> labels) {
+        String value = labels.get(requirement.getKey());
+        return switch (requirement.getOperator()) {
+            case "In" -> value != null && requirement.getValues().contains(value);
+            case "NotIn" -> value == null || !requirement.getValues().contains(value);
             case "Exists" -> value != null;
             case "DoesNotExist" -> value == null;
-            case "Gt" -> compare(value, wanted) > 0;
-            case "Lt" -> compare(value, wanted) < 0;
+            case "Gt" -> compare(value, requirement) > 0;
+            case "Lt" -> compare(value, requirement) < 0;
             default -> true;
         };
     }
 
     /** Returns 0 unless both sides are integers, because Kubernetes then matches neither Gt nor Lt. */
-    private static int compare(String value, NodeSelectorRequirement wanted) {
-        String bound = wanted.getValues().isEmpty() ? "" : wanted.getValues().get(0);
+    private static int compare(String value, NodeSelectorRequirement requirement) {
+        String bound =
+                requirement.getValues().isEmpty() ? "" : requirement.getValues().get(0);
         return value != null
                         && INTEGER.matcher(value).matches()
                         && INTEGER.matcher(bound).matches()

@@ -12,35 +12,35 @@ import java.util.OptionalInt;
  * eligible node, as an estimate of the scheduler's choice.
  */
 final class PodPlacement {
-    private final IndexedRoundTask numbered;
+    private final IndexedRoundTask indexed;
     private final long[] cpu;
     private final long[] memory;
     private final long[] slots;
     private final List<List<Integer>> pods;
     private final List<Map<String, Integer>> apart = new ArrayList<>();
     /** The nodes that have yet to be drained. Pods placed on them must move again. */
-    private final boolean[] coming;
+    private final boolean[] pendingDrain;
 
-    private final boolean[] away;
+    private final boolean[] cordoned;
 
     private record Moved(int pod, int from, int to) {}
 
-    PodPlacement(IndexedRoundTask numbered) {
-        this.numbered = numbered;
-        int nodes = numbered.nodes();
+    PodPlacement(IndexedRoundTask indexed) {
+        this.indexed = indexed;
+        int nodes = indexed.nodes();
         cpu = new long[nodes];
         memory = new long[nodes];
         slots = new long[nodes];
-        coming = new boolean[nodes];
-        away = new boolean[nodes];
-        pods = numbered.residents();
+        pendingDrain = new boolean[nodes];
+        cordoned = new boolean[nodes];
+        pods = indexed.residents();
         for (int node = 0; node < nodes; node++) {
-            ResourceAmount capacity = numbered.node(node).capacity();
+            ResourceAmount capacity = indexed.node(node).capacity();
             cpu[node] = capacity.milliCpu();
             memory[node] = capacity.memory();
             slots[node] = capacity.pods();
-            coming[node] = numbered.node(node).drained();
-            away[node] = !numbered.node(node).open();
+            pendingDrain[node] = indexed.node(node).drained();
+            cordoned[node] = !indexed.node(node).open();
             apart.add(new HashMap<>());
             for (int pod : pods.get(node)) {
                 take(node, pod, 1);
@@ -59,8 +59,8 @@ final class PodPlacement {
      * @return a pod that does not fit anywhere, in which case nothing is changed; empty on success
      */
     OptionalInt clear(int node) {
-        boolean wasAway = away[node];
-        away[node] = true;
+        boolean wasCordoned = cordoned[node];
+        cordoned[node] = true;
         List<Moved> moves = new ArrayList<>();
         for (int pod : largestFirst(node)) {
             int to = place(pod);
@@ -68,7 +68,7 @@ final class PodPlacement {
                 for (int i = moves.size() - 1; i >= 0; i--) {
                     move(moves.get(i).pod(), moves.get(i).to(), moves.get(i).from());
                 }
-                away[node] = wasAway;
+                cordoned[node] = wasCordoned;
                 return OptionalInt.of(pod);
             }
             move(pod, node, to);
@@ -79,7 +79,7 @@ final class PodPlacement {
 
     private List<Integer> largestFirst(int node) {
         Comparator<Integer> size =
-                Comparator.comparingLong(pod -> -numbered.tenant(pod).wants().milliCpu());
+                Comparator.comparingLong(pod -> -indexed.tenant(pod).requests().milliCpu());
         return pods.get(node).stream()
                 .sorted(size.thenComparing(Comparator.naturalOrder()))
                 .toList();
@@ -87,7 +87,7 @@ final class PodPlacement {
 
     /** Cordons a node and drops its pods from the simulation. */
     void abandon(int node) {
-        away[node] = true;
+        cordoned[node] = true;
         for (int pod : pods.get(node)) {
             take(node, pod, -1);
         }
@@ -96,8 +96,8 @@ final class PodPlacement {
 
     /** Uncordons a node after its round, and marks it as drained. */
     void reopen(int node) {
-        away[node] = false;
-        coming[node] = false;
+        cordoned[node] = false;
+        pendingDrain[node] = false;
     }
 
     private void move(int pod, int from, int to) {
@@ -108,41 +108,42 @@ final class PodPlacement {
     }
 
     private void take(int node, int pod, int sign) {
-        RoundTask.Tenant tenant = numbered.tenant(pod);
-        ResourceAmount wants = tenant.wants();
-        cpu[node] -= sign * wants.milliCpu();
-        memory[node] -= sign * wants.memory();
-        slots[node] -= sign * wants.pods();
-        if (!tenant.apart().isEmpty()) {
-            apart.get(node).merge(tenant.apart(), sign, Integer::sum);
+        RoundTask.Tenant tenant = indexed.tenant(pod);
+        ResourceAmount requests = tenant.requests();
+        cpu[node] -= sign * requests.milliCpu();
+        memory[node] -= sign * requests.memory();
+        slots[node] -= sign * requests.pods();
+        if (!tenant.antiAffinityKey().isEmpty()) {
+            apart.get(node).merge(tenant.antiAffinityKey(), sign, Integer::sum);
         }
     }
 
     /** Returns the emptiest eligible node, preferring nodes that will not be drained later, or -1 if there is none. */
     private int place(int pod) {
-        RoundTask.Tenant tenant = numbered.tenant(pod);
-        ResourceAmount wants = tenant.wants();
+        RoundTask.Tenant tenant = indexed.tenant(pod);
+        ResourceAmount requests = tenant.requests();
         int best = -1;
-        boolean bestComing = true;
+        boolean bestIsPendingDrain = true;
         for (int node = 0; node < cpu.length; node++) {
-            boolean better =
-                    best < 0 || bestComing && !coming[node] || bestComing == coming[node] && cpu[node] > cpu[best];
-            boolean fits = !away[node]
-                    && (wants.milliCpu() == 0 || wants.milliCpu() <= cpu[node])
-                    && (wants.memory() == 0 || wants.memory() <= memory[node])
-                    && wants.pods() <= slots[node];
-            if (better && fits && mayBe(tenant, pod, node)) {
+            boolean better = best < 0
+                    || bestIsPendingDrain && !pendingDrain[node]
+                    || bestIsPendingDrain == pendingDrain[node] && cpu[node] > cpu[best];
+            boolean fits = !cordoned[node]
+                    && (requests.milliCpu() == 0 || requests.milliCpu() <= cpu[node])
+                    && (requests.memory() == 0 || requests.memory() <= memory[node])
+                    && requests.pods() <= slots[node];
+            if (better && fits && isEligible(tenant, pod, node)) {
                 best = node;
-                bestComing = coming[node];
+                bestIsPendingDrain = pendingDrain[node];
             }
         }
         return best;
     }
 
-    private boolean mayBe(RoundTask.Tenant tenant, int pod, int node) {
-        return (tenant.apart().isEmpty() || apart.get(node).getOrDefault(tenant.apart(), 0) == 0)
-                && (!tenant.inRack() || numbered.rack[node] == numbered.rack[numbered.home[pod]])
+    private boolean isEligible(RoundTask.Tenant tenant, int pod, int node) {
+        return (tenant.antiAffinityKey().isEmpty() || apart.get(node).getOrDefault(tenant.antiAffinityKey(), 0) == 0)
+                && (!tenant.inRack() || indexed.rack[node] == indexed.rack[indexed.nodeOfPod[pod]])
                 && (tenant.nodes().isEmpty()
-                        || tenant.nodes().get().contains(numbered.node(node).name()));
+                        || tenant.nodes().get().contains(indexed.node(node).name()));
     }
 }

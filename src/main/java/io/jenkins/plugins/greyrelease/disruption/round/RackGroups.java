@@ -23,23 +23,23 @@ final class RackGroups {
      *
      * @param counts the result of {@link IndexedRoundTask#counts}
      */
-    static List<List<Integer>> of(IndexedRoundTask numbered, int[][] counts) {
-        int[] group = new int[numbered.racks.size()];
+    static List<List<Integer>> of(IndexedRoundTask indexed, int[][] counts) {
+        int[] group = new int[indexed.racks.size()];
         Arrays.setAll(group, each -> each);
-        int[] rackOf = new int[numbered.atOnce.length];
+        int[] rackOf = new int[indexed.maxUnavailable.length];
         Arrays.fill(rackOf, -1);
-        for (int node : numbered.toDrain()) {
+        for (int node : indexed.toDrain()) {
             for (int i = 0; i < counts[node].length; i += 2) {
                 int budget = counts[node][i];
                 if (rackOf[budget] < 0) {
-                    rackOf[budget] = numbered.rack[node];
+                    rackOf[budget] = indexed.rack[node];
                 } else {
-                    group[root(group, numbered.rack[node])] = root(group, rackOf[budget]);
+                    group[root(group, indexed.rack[node])] = root(group, rackOf[budget]);
                 }
             }
         }
-        boolean[] used = new boolean[numbered.racks.size()];
-        numbered.toDrain().forEach(node -> used[numbered.rack[node]] = true);
+        boolean[] used = new boolean[indexed.racks.size()];
+        indexed.toDrain().forEach(node -> used[indexed.rack[node]] = true);
         Map<Integer, List<Integer>> groups = new TreeMap<>();
         for (int rack = 0; rack < group.length; rack++) {
             if (used[rack]) {

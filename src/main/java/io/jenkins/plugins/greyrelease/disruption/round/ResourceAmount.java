@@ -21,9 +21,9 @@ public record ResourceAmount(long milliCpu, long memory, long pods) {
     /**
      * Whether the request fits into this capacity. A resource that is not requested always fits, even if none is left.
      */
-    public boolean holds(ResourceAmount wanted) {
-        return (wanted.milliCpu == 0 || wanted.milliCpu <= milliCpu)
-                && (wanted.memory == 0 || wanted.memory <= memory)
-                && wanted.pods <= pods;
+    public boolean holds(ResourceAmount request) {
+        return (request.milliCpu == 0 || request.milliCpu <= milliCpu)
+                && (request.memory == 0 || request.memory <= memory)
+                && request.pods <= pods;
     }
 }

@@ -20,32 +20,32 @@ import java.util.List;
 final class RoundBound {
     private RoundBound() {}
 
-    static int of(IndexedRoundTask numbered, int[][] counts) {
-        List<Integer> nodes = numbered.toDrain();
-        int atOnce = atOnce(numbered);
-        int most = ceil(nodes.size(), atOnce);
-        for (List<Integer> group : RackGroups.of(numbered, counts)) {
+    static int of(IndexedRoundTask indexed, int[][] counts) {
+        List<Integer> nodes = indexed.toDrain();
+        int atOnce = maxNodesAtOnce(indexed);
+        int bound = ceil(nodes.size(), atOnce);
+        for (List<Integer> group : RackGroups.of(indexed, counts)) {
             int sum = 0;
             for (int rack : group) {
-                sum += ofRack(numbered, counts, rack, atOnce);
+                sum += ofRack(indexed, counts, rack, atOnce);
             }
-            most = Math.max(most, sum);
+            bound = Math.max(bound, sum);
         }
-        return most;
+        return bound;
     }
 
-    private static int ofRack(IndexedRoundTask numbered, int[][] counts, int rack, int atOnce) {
+    private static int ofRack(IndexedRoundTask indexed, int[][] counts, int rack, int atOnce) {
         int nodes = 0;
-        int[] pods = new int[numbered.atOnce.length];
-        int[] alone = new int[numbered.atOnce.length];
-        for (int node : numbered.toDrain()) {
-            if (numbered.rack[node] != rack) {
+        int[] pods = new int[indexed.maxUnavailable.length];
+        int[] alone = new int[indexed.maxUnavailable.length];
+        for (int node : indexed.toDrain()) {
+            if (indexed.rack[node] != rack) {
                 continue;
             }
             nodes++;
             for (int i = 0; i < counts[node].length; i += 2) {
                 int budget = counts[node][i];
-                if (counts[node][i + 1] > numbered.atOnce[budget]) {
+                if (counts[node][i + 1] > indexed.maxUnavailable[budget]) {
                     alone[budget]++;
                 } else {
                     pods[budget] += counts[node][i + 1];
@@ -54,7 +54,7 @@ final class RoundBound {
         }
         int rounds = ceil(nodes, atOnce);
         for (int budget = 0; budget < pods.length; budget++) {
-            rounds = Math.max(rounds, alone[budget] + ceil(pods[budget], numbered.atOnce[budget]));
+            rounds = Math.max(rounds, alone[budget] + ceil(pods[budget], indexed.maxUnavailable[budget]));
         }
         return rounds;
     }
@@ -63,21 +63,21 @@ final class RoundBound {
      * Returns the maximum number of nodes that can be out of service at once, by fitting the smallest nodes into the
      * cluster's free capacity. Example: 10 nodes of 8 cores with 60 cores requested leave 20 free, so the result is 2.
      */
-    static int atOnce(IndexedRoundTask numbered) {
+    static int maxNodesAtOnce(IndexedRoundTask indexed) {
         ResourceAmount free = ResourceAmount.NONE;
-        for (RoundTask.Node each : numbered.task.nodes()) {
+        for (RoundTask.Node each : indexed.task.nodes()) {
             free = each.open() ? free.plus(each.capacity()) : free;
         }
-        for (int pod = 0; pod < numbered.home.length; pod++) {
-            free = counts(numbered, numbered.home[pod])
-                    ? free.minus(numbered.tenant(pod).wants())
+        for (int pod = 0; pod < indexed.nodeOfPod.length; pod++) {
+            free = counts(indexed, indexed.nodeOfPod[pod])
+                    ? free.minus(indexed.tenant(pod).requests())
                     : free;
         }
-        List<ResourceAmount> away = numbered.task.nodes().stream()
+        List<ResourceAmount> away = indexed.task.nodes().stream()
                 .filter(each -> each.drained() && each.open())
                 .map(RoundTask.Node::capacity)
                 .toList();
-        int closed = (int) numbered.task.nodes().stream()
+        int closed = (int) indexed.task.nodes().stream()
                 .filter(each -> each.drained() && !each.open())
                 .count();
         int fitting = Math.min(
@@ -85,15 +85,15 @@ final class RoundBound {
                 Math.min(
                         fitting(away.stream().mapToLong(ResourceAmount::memory).toArray(), free.memory()),
                         fitting(away.stream().mapToLong(ResourceAmount::pods).toArray(), free.pods())));
-        return Math.max(1, Math.min(numbered.task.maxParallel(), fitting + closed));
+        return Math.max(1, Math.min(indexed.task.maxParallel(), fitting + closed));
     }
 
     /**
      * Whether the pods on this node use the cluster's schedulable capacity. Pods on a cordoned node that is not drained
      * do not.
      */
-    private static boolean counts(IndexedRoundTask numbered, int node) {
-        return node >= 0 && (numbered.node(node).open() || numbered.node(node).drained());
+    private static boolean counts(IndexedRoundTask indexed, int node) {
+        return node >= 0 && (indexed.node(node).open() || indexed.node(node).drained());
     }
 
     private static int fitting(long[] sizes, long free) {

@@ -29,8 +29,8 @@ import java.util.TreeSet;
 public final class RoundPlanner {
     private static final int ATTEMPTS = 5;
 
-    private final IndexedRoundTask numbered;
-    private final PodPlacement seating;
+    private final IndexedRoundTask indexed;
+    private final PodPlacement placement;
     private final Map<String, String> crowded = new TreeMap<>();
     private final int[] used;
     /**
@@ -41,20 +41,20 @@ public final class RoundPlanner {
 
     private int[][] counts;
 
-    private RoundPlanner(IndexedRoundTask numbered, int[] urgency) {
-        this.numbered = numbered;
+    private RoundPlanner(IndexedRoundTask indexed, int[] urgency) {
+        this.indexed = indexed;
         this.urgency = urgency;
-        this.seating = new PodPlacement(numbered);
-        this.used = new int[numbered.atOnce.length];
+        this.placement = new PodPlacement(indexed);
+        this.used = new int[indexed.maxUnavailable.length];
     }
 
     /** @throws IllegalArgumentException if a pod refers to an unknown budget */
     public static RoundPlan plan(RoundTask task) {
-        IndexedRoundTask numbered = new IndexedRoundTask(task);
-        int[] urgency = new int[numbered.nodes()];
-        RoundPlan best = new RoundPlanner(numbered, urgency).plan();
+        IndexedRoundTask indexed = new IndexedRoundTask(task);
+        int[] urgency = new int[indexed.nodes()];
+        RoundPlan best = new RoundPlanner(indexed, urgency).plan();
         for (int attempt = 1; attempt < ATTEMPTS && best.rounds().size() > best.bound(); attempt++) {
-            RoundPlan other = new RoundPlanner(numbered, urgency).plan();
+            RoundPlan other = new RoundPlanner(indexed, urgency).plan();
             boolean better = other.crowded().size() <= best.crowded().size()
                     && other.rounds().size() < best.rounds().size();
             best = better ? other : best;
@@ -63,24 +63,24 @@ public final class RoundPlanner {
     }
 
     private RoundPlan plan() {
-        counts = numbered.counts(seating.pods());
-        int bound = RoundBound.of(numbered, counts);
-        List<List<Integer>> groups = RackGroups.of(numbered, counts);
-        TreeSet<Integer> left = new TreeSet<>(numbered.toDrain());
+        counts = indexed.counts(placement.pods());
+        int bound = RoundBound.of(indexed, counts);
+        List<List<Integer>> groups = RackGroups.of(indexed, counts);
+        TreeSet<Integer> left = new TreeSet<>(indexed.toDrain());
         List<List<String>> rounds = new ArrayList<>();
         while (!left.isEmpty()) {
             List<Integer> round = round(candidates(groups, left));
             left.removeAll(round);
             round.stream().filter(node -> isLast(node, left)).forEach(node -> urgency[node]++);
-            round.forEach(seating::reopen);
-            rounds.add(round.stream().map(each -> numbered.node(each).name()).toList());
-            counts = numbered.counts(seating.pods());
+            round.forEach(placement::reopen);
+            rounds.add(round.stream().map(each -> indexed.node(each).name()).toList());
+            counts = indexed.counts(placement.pods());
         }
         return new RoundPlan(rounds, bound, crowded);
     }
 
     private boolean isLast(int node, TreeSet<Integer> left) {
-        return left.stream().noneMatch(other -> numbered.rack[other] == numbered.rack[node]);
+        return left.stream().noneMatch(other -> indexed.rack[other] == indexed.rack[node]);
     }
 
     /** Returns, for each group, the remaining nodes of its first unfinished rack. */
@@ -88,11 +88,10 @@ public final class RoundPlanner {
         List<Integer> found = new ArrayList<>();
         for (List<Integer> group : groups) {
             for (int rack : group) {
-                List<Integer> there = left.stream()
-                        .filter(node -> numbered.rack[node] == rack)
-                        .toList();
-                if (!there.isEmpty()) {
-                    found.addAll(there);
+                List<Integer> rackNodes =
+                        left.stream().filter(node -> indexed.rack[node] == rack).toList();
+                if (!rackNodes.isEmpty()) {
+                    found.addAll(rackNodes);
                     break;
                 }
             }
@@ -104,23 +103,24 @@ public final class RoundPlanner {
      * Sorts nodes by the number of rounds that their budgets need, then by the number of pods to move, both descending.
      */
     private List<Integer> byScarcity(List<Integer> nodes) {
-        int[] pods = new int[numbered.atOnce.length];
+        int[] pods = new int[indexed.maxUnavailable.length];
         for (int node : nodes) {
             for (int i = 0; i < counts[node].length; i += 2) {
                 pods[counts[node][i]] += counts[node][i + 1];
             }
         }
-        double[] scarcity = new double[numbered.nodes()];
+        double[] scarcity = new double[indexed.nodes()];
         for (int node : nodes) {
             for (int i = 0; i < counts[node].length; i += 2) {
                 int budget = counts[node][i];
-                scarcity[node] = Math.max(scarcity[node], (double) pods[budget] / numbered.atOnce[budget]);
+                scarcity[node] = Math.max(scarcity[node], (double) pods[budget] / indexed.maxUnavailable[budget]);
             }
         }
         Comparator<Integer> scarcest =
                 Comparator.<Integer>comparingInt(node -> -urgency[node]).thenComparingDouble(node -> -scarcity[node]);
         return nodes.stream()
-                .sorted(scarcest.thenComparing(node -> -seating.pods().get(node).size())
+                .sorted(scarcest.thenComparing(
+                                node -> -placement.pods().get(node).size())
                         .thenComparing(Comparator.naturalOrder()))
                 .toList();
     }
@@ -129,21 +129,21 @@ public final class RoundPlanner {
         List<Integer> round = new ArrayList<>();
         Arrays.fill(used, 0);
         for (int node : candidates) {
-            if (round.size() == numbered.task.maxParallel()) {
+            if (round.size() == indexed.task.maxParallel()) {
                 break;
             }
-            if (allowed(node) && seating.clear(node).isEmpty()) {
+            if (allowed(node) && placement.clear(node).isEmpty()) {
                 count(node);
                 round.add(node);
             }
         }
         if (round.isEmpty()) {
             int first = candidates.get(0);
-            OptionalInt homeless = seating.clear(first);
+            OptionalInt unplacedPod = placement.clear(first);
             crowded.put(
-                    numbered.node(first).name(),
-                    numbered.tenant(homeless.orElseThrow()).name());
-            seating.abandon(first);
+                    indexed.node(first).name(),
+                    indexed.tenant(unplacedPod.orElseThrow()).name());
+            placement.abandon(first);
             round.add(first);
         }
         return round;
@@ -152,7 +152,7 @@ public final class RoundPlanner {
     private boolean allowed(int node) {
         for (int i = 0; i < counts[node].length; i += 2) {
             int budget = counts[node][i];
-            if (used[budget] > 0 && used[budget] + counts[node][i + 1] > numbered.atOnce[budget]) {
+            if (used[budget] > 0 && used[budget] + counts[node][i + 1] > indexed.maxUnavailable[budget]) {
                 return false;
             }
         }

@@ -44,11 +44,11 @@ public record RoundTask(List<Node> nodes, List<Tenant> tenants, List<Allowance> 
     public record Tenant(
             String name,
             String node,
-            ResourceAmount wants,
+            ResourceAmount requests,
             List<String> budgets,
             Optional<Set<String>> nodes,
             boolean inRack,
-            String apart) {
+            String antiAffinityKey) {
         public Tenant {
             budgets = List.copyOf(budgets);
         }
@@ -60,5 +60,5 @@ public record RoundTask(List<Node> nodes, List<Tenant> tenants, List<Allowance> 
      * @param id must be unique
      * @param atOnce the number of pods that may be evicted at once when all are healthy; 0 is treated as 1
      */
-    public record Allowance(String id, int atOnce) {}
+    public record Allowance(String id, int maxUnavailable) {}
 }

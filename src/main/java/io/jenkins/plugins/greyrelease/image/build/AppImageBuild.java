@@ -21,9 +21,9 @@ import java.util.concurrent.CompletableFuture;
 
 /** Builds an application's image: a base, the artifact, and its configuration as the last layer. */
 public final class AppImageBuild {
-    private static final String USUAL_FOLDER = "/app";
+    private static final String DEFAULT_DIRECTORY = "/app";
 
-    private final BuildContext bench;
+    private final BuildContext context;
     private final ImageDestination destination;
     private final Request request;
     private volatile ImageBuild build;
@@ -74,8 +74,8 @@ public final class AppImageBuild {
             List<String> command) {}
 
     /** Sends no request before {@link #build}. */
-    public AppImageBuild(BuildContext bench, ImageDestination destination, Request request) {
-        this.bench = bench;
+    public AppImageBuild(BuildContext context, ImageDestination destination, Request request) {
+        this.context = context;
         this.destination = destination;
         this.request = request;
     }
@@ -95,24 +95,24 @@ public final class AppImageBuild {
     public CompletableFuture<BuiltImage> build() {
         ImageRef target = destination.image(request.app(), request.tag());
         return base().thenCompose(base -> {
-                    bench.log().accept("built on " + base.name().orElseThrow());
-                    return BaseTrees.read(bench, base);
+                    context.log().accept("built on " + base.name().orElseThrow());
+                    return BaseTrees.read(context, base);
                 })
                 .thenCompose(trees -> {
                     BaseImage base = trees.base();
                     String into = request.content()
                             .into()
                             .or(() -> base.label(ImageLabels.INTO))
-                            .orElse(USUAL_FOLDER);
-                    return bench.withLayers(trees.under(order(into), List.of(), Optional.empty()), layers -> {
+                            .orElse(DEFAULT_DIRECTORY);
+                    return context.withLayers(trees.under(order(into), List.of(), Optional.empty()), layers -> {
                         trees.check(layers.made());
-                        ImageBuild begun = new ImageBuild(
-                                bench,
+                        ImageBuild started = new ImageBuild(
+                                context,
                                 destination.registry(),
                                 target,
                                 List.of(new VersionTags.Tag(request.tag(), true)));
-                        build = begun;
-                        return begun.build(base, layers, addition(base, layers, into));
+                        build = started;
+                        return started.build(base, layers, addition(base, layers, into));
                     });
                 });
     }
@@ -122,8 +122,8 @@ public final class AppImageBuild {
                 .image()
                 .map(CompletableFuture::completedFuture)
                 .orElseGet(() -> BaseImages.released(
-                        bench, destination, request.base().type().orElseThrow()))
-                .thenCompose(image -> BaseImage.read(bench.of(image), request.platforms()));
+                        context, destination, request.base().type().orElseThrow()))
+                .thenCompose(image -> BaseImage.read(context.of(image), request.platforms()));
     }
 
     private LayerOrder order(String into) {
@@ -143,13 +143,13 @@ public final class AppImageBuild {
     /** Fills unspecified values from the Git checkout. They are logged, because they become part of the image. */
     private SourceOrigin origin(Checkout checkout) {
         SourceOrigin origin = request.origin().or(checkout);
-        origin.revision().ifPresent(revision -> bench.log()
+        origin.revision().ifPresent(revision -> context.log()
                 .accept("built from " + revision
                         + origin.source()
                                 .map(source -> " of " + Redaction.plain(source))
                                 .orElse("")));
         if (!checkout.problem().isEmpty()) {
-            bench.log()
+            context.log()
                     .accept("the checkout does not tell all that it might: " + checkout.problem()
                             + "; say 'source', 'revision' and 'created' where they matter");
         }
@@ -172,17 +172,17 @@ public final class AppImageBuild {
 
     /** If the base image was built by this plugin and has an entrypoint, that entrypoint starts the application. */
     private List<String> command(BaseImage base, MadeLayers.Start start, String into) {
-        boolean knows = base.label(ImageLabels.TYPE).isPresent() && base.hasEntrypoint();
+        boolean baseStartsApp = base.label(ImageLabels.TYPE).isPresent() && base.hasEntrypoint();
         String jar = into + "/" + StartJar.PATH;
         if (!request.content().command().isEmpty() || start.mainClass().isEmpty()) {
             return request.content().command();
         }
-        if (knows && start.byJar()) {
-            bench.log()
+        if (baseStartsApp && start.byJar()) {
+            context.log()
                     .accept("what the manifest of the jar says beside its main class holds if the entrypoint of the"
                             + " base image runs 'java -jar " + jar + "'");
         }
-        if (knows) {
+        if (baseStartsApp) {
             return List.of();
         }
         return start.byJar() ? List.of("java", "-jar", jar) : List.of("java", "-cp", into, start.mainClass());

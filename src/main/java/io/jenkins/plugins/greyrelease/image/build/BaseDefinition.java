@@ -11,7 +11,7 @@ import java.util.SortedMap;
  * {@link BaseDefinitionReader}.
  *
  * @param from the image to build on, or {@code scratch} for none
- * @param platforms such as {@code linux/amd64}; if empty, the base's platform, or {@link Platforms#USUAL} if it has
+ * @param platforms such as {@code linux/amd64}; if empty, the base's platform, or {@link Platforms#DEFAULT} if it has
  *     several
  * @param layers the layers to make from the directory's files, with paths relative to the directory
  * @param writable absolute paths of directories that the image's user may write

@@ -134,7 +134,7 @@ public final class BaseDefinitionReader {
                 .forEach(port -> top.bad("ports", "'" + port + "' must be a port, such as 8080 or 53/udp"));
         SortedMap<String, String> labels = top.map("labels");
         labels.keySet().stream()
-                .filter(ImageLabels::isOurs)
+                .filter(ImageLabels::isReserved)
                 .forEach(key -> top.bad("labels", "'" + key + "' is written by the build itself"));
         return new Settings(
                 environment, top.text("user"), labels, top.texts("entrypoint"), top.texts("command"), workdir, ports);

@@ -33,7 +33,7 @@ public record BaseImage(
     /** The empty base image. */
     public static BaseImage scratch(List<Platform> wanted) {
         Map<Platform, Part> parts = new LinkedHashMap<>();
-        (wanted.isEmpty() ? List.of(Platforms.USUAL) : wanted)
+        (wanted.isEmpty() ? List.of(Platforms.DEFAULT) : wanted)
                 .forEach(platform ->
                         parts.put(platform, new Part(Json.createObjectNode(), Json.createObjectNode(), List.of())));
         return new BaseImage(Optional.empty(), null, parts);
@@ -62,12 +62,12 @@ public record BaseImage(
     /**
      * Reads an image.
      *
-     * @param wanted the platforms; if empty, the image's own platform, or {@link Platforms#USUAL} if it has several
+     * @param wanted the platforms; if empty, the image's own platform, or {@link Platforms#DEFAULT} if it has several
      * @return fails with a {@link BuildFailure} if the image does not exist or lacks a platform
      */
-    public static CompletableFuture<BaseImage> read(ImageLocation place, List<Platform> wanted) {
-        Registry registry = place.registry();
-        ImageRef image = place.image();
+    public static CompletableFuture<BaseImage> read(ImageLocation location, List<Platform> wanted) {
+        Registry registry = location.registry();
+        ImageRef image = location.image();
         return registry.resolve(image.repository(), image.reference()).thenCompose(found -> {
             Digest digest = found.orElseThrow(() -> new BuildFailure("the base image " + image
                             + " is not there: registry " + registry.name() + " knows no '" + image.reference() + "' of "
@@ -86,7 +86,7 @@ public record BaseImage(
                     return part(manifest).thenApply(this::single);
                 }
                 Map<Platform, Part> parts = new LinkedHashMap<>();
-                List<Platform> each = wanted.isEmpty() ? List.of(Platforms.USUAL) : wanted;
+                List<Platform> each = wanted.isEmpty() ? List.of(Platforms.DEFAULT) : wanted;
                 CompletableFuture<Void> all = CompletableFuture.completedFuture(null);
                 for (Platform platform : each) {
                     String reference = choose(manifest, platform).digest().toString();
@@ -105,7 +105,7 @@ public record BaseImage(
         private Descriptor choose(Manifest index, Platform platform) {
             return index.manifests().stream()
                     .filter(each -> each.platform()
-                            .filter(has -> Platforms.fits(has, platform))
+                            .filter(available -> Platforms.fits(available, platform))
                             .isPresent())
                     .findFirst()
                     .orElseThrow(() -> missing(
@@ -118,9 +118,9 @@ public record BaseImage(
                                     .collect(Collectors.joining(", "))));
         }
 
-        private BuildFailure missing(Platform platform, String has) {
-            return new BuildFailure("the base image " + image + " has nothing for " + platform + ", only for " + has
-                    + "; take another base, or leave the platform out of 'platforms'");
+        private BuildFailure missing(Platform platform, String available) {
+            return new BuildFailure("the base image " + image + " has nothing for " + platform + ", only for "
+                    + available + "; take another base, or leave the platform out of 'platforms'");
         }
 
         private CompletableFuture<Part> part(Manifest manifest) {
@@ -141,16 +141,16 @@ public record BaseImage(
 
         private BaseImage single(Part part) {
             String variant = part.config().path("variant").asText("");
-            Platform has = new Platform(
+            Platform available = new Platform(
                     part.config().path("os").asText("linux"),
-                    part.config().path("architecture").asText(Platforms.USUAL.architecture()),
+                    part.config().path("architecture").asText(Platforms.DEFAULT.architecture()),
                     variant.isEmpty() ? Optional.empty() : Optional.of(variant));
             for (Platform platform : wanted) {
-                if (!Platforms.fits(has, platform)) {
-                    throw missing(platform, has.toString());
+                if (!Platforms.fits(available, platform)) {
+                    throw missing(platform, available.toString());
                 }
             }
-            return new BaseImage(Optional.of(image), registry, Map.of(has, part));
+            return new BaseImage(Optional.of(image), registry, Map.of(available, part));
         }
     }
 }

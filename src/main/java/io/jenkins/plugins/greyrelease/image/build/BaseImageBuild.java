@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** Builds a version of a base image, and optionally releases it. */
 public final class BaseImageBuild {
-    private final BuildContext bench;
+    private final BuildContext context;
     private final ImageDestination destination;
     private final Request request;
     private volatile ImageBuild build;
@@ -24,12 +24,12 @@ public final class BaseImageBuild {
     public record Request(String type, BaseDefinition definition, String tag, boolean release, SourceOrigin origin) {}
 
     /** @throws BuildFailure if the tag is the reserved tag of the released version */
-    public BaseImageBuild(BuildContext bench, ImageDestination destination, Request request) {
+    public BaseImageBuild(BuildContext context, ImageDestination destination, Request request) {
         if (request.tag().equals(BaseImages.RELEASED)) {
             throw new BuildFailure("tag: '" + BaseImages.RELEASED
                     + "' marks the released version; give the version a name" + " of its own and say release: true");
         }
-        this.bench = bench;
+        this.context = context;
         this.destination = destination;
         this.request = request;
     }
@@ -50,18 +50,18 @@ public final class BaseImageBuild {
         BaseDefinition definition = request.definition();
         ImageRef target = destination.base(request.type(), request.tag());
         return base(definition)
-                .thenCompose(base -> BaseTrees.read(bench, base))
-                .thenCompose(trees -> bench.withLayers(order(trees), layers -> {
+                .thenCompose(base -> BaseTrees.read(context, base))
+                .thenCompose(trees -> context.withLayers(order(trees), layers -> {
                     BaseImage base = trees.base();
                     trees.check(layers.made());
                     List<VersionTags.Tag> tags = VersionTags.Tag.ofBase(request.tag(), request.release());
-                    ImageBuild begun = new ImageBuild(bench, destination.registry(), target, tags);
-                    build = begun;
-                    return begun.build(base, layers, addition(definition, base, layers));
+                    ImageBuild started = new ImageBuild(context, destination.registry(), target, tags);
+                    build = started;
+                    return started.build(base, layers, addition(definition, base, layers));
                 }))
                 .whenComplete((built, failure) -> {
                     if (built != null && request.release()) {
-                        bench.log().accept(BaseImages.released(request.type(), built.image()));
+                        context.log().accept(BaseImages.released(request.type(), built.image()));
                     }
                 });
     }
@@ -79,7 +79,7 @@ public final class BaseImageBuild {
             return CompletableFuture.completedFuture(BaseImage.scratch(definition.platforms()));
         }
         ImageRef from = ImageRef.of(definition.from());
-        return BaseImage.read(bench.of(from), definition.platforms());
+        return BaseImage.read(context.of(from), definition.platforms());
     }
 
     private ImageAssembly.Addition addition(BaseDefinition definition, BaseImage base, Layers layers) {

@@ -28,7 +28,7 @@ public final class BaseImages {
     public static final String RELEASED = "released";
 
     private static final Pattern BASE = Pattern.compile("(?:.*/)?base/([^/].*)");
-    private static final int AT_ONCE = 8;
+    private static final int MAX_PARALLEL = 8;
 
     private BaseImages() {}
 
@@ -51,8 +51,8 @@ public final class BaseImages {
         }
 
         /** The display name: the first tag, or the start of the digest. */
-        public String shown() {
-            return tags.isEmpty() ? digest.shown() : tags.get(0);
+        public String displayName() {
+            return tags.isEmpty() ? digest.abbreviated() : tags.get(0);
         }
     }
 
@@ -62,29 +62,30 @@ public final class BaseImages {
      *
      * @return fails with a {@link BuildFailure} if there is none
      */
-    static CompletableFuture<ImageRef> released(BuildContext bench, ImageDestination destination, String type) {
-        Set<ImageRef> places = new LinkedHashSet<>(
-                List.of(destination.base(type, RELEASED), destination.top().base(type, RELEASED)));
+    static CompletableFuture<ImageRef> released(BuildContext context, ImageDestination destination, String type) {
+        Set<ImageRef> candidates = new LinkedHashSet<>(List.of(
+                destination.base(type, RELEASED), destination.withoutPrefix().base(type, RELEASED)));
         CompletableFuture<Optional<ImageRef>> found = CompletableFuture.completedFuture(Optional.empty());
-        for (ImageRef image : places) {
-            ImageLocation place = new ImageLocation(destination.registry(), image);
+        for (ImageRef image : candidates) {
+            ImageLocation location = new ImageLocation(destination.registry(), image);
             found = found.thenCompose(
-                    before -> before.isPresent() ? CompletableFuture.completedFuture(before) : released(place));
+                    before -> before.isPresent() ? CompletableFuture.completedFuture(before) : released(location));
         }
-        ImageRef last = destination.top().base(type, RELEASED);
+        ImageRef last = destination.withoutPrefix().base(type, RELEASED);
         // In a rehearsal, this lookup generates the missing image.
         found = found.thenCompose(
-                before -> before.isPresent() ? CompletableFuture.completedFuture(before) : released(bench.of(last)));
+                before -> before.isPresent() ? CompletableFuture.completedFuture(before) : released(context.of(last)));
         return found.thenApply(image -> image.orElseThrow(() -> new BuildFailure("no base image of type '" + type
                 + "' is released at registry " + destination.registry().name() + ": looked for "
-                + String.join(" and ", places.stream().map(ImageRef::toString).toList())
+                + String.join(
+                        " and ", candidates.stream().map(ImageRef::toString).toList())
                 + "; build one with buildBaseImage and release: true, or name the image with 'base'")));
     }
 
-    private static CompletableFuture<Optional<ImageRef>> released(ImageLocation place) {
-        return place.registry()
-                .resolve(place.image().repository(), RELEASED)
-                .thenApply(now -> now.map(descriptor -> place.image().at(descriptor.digest())));
+    private static CompletableFuture<Optional<ImageRef>> released(ImageLocation location) {
+        return location.registry()
+                .resolve(location.image().repository(), RELEASED)
+                .thenApply(now -> now.map(descriptor -> location.image().at(descriptor.digest())));
     }
 
     /**
@@ -105,7 +106,7 @@ public final class BaseImages {
      */
     public static CompletableFuture<BaseVersions> versions(Registry registry, String repository) {
         return registry.tags(repository)
-                .thenCompose(tags -> new Limiter(AT_ONCE).all(tags, tag -> version(registry, repository, tag)))
+                .thenCompose(tags -> new Limiter(MAX_PARALLEL).all(tags, tag -> version(registry, repository, tag)))
                 .thenApply(found ->
                         BaseVersions.of(found.stream().flatMap(Optional::stream).toList()));
     }

@@ -31,7 +31,7 @@ public record BaseLabels(Digest image, Optional<Digest> base, Optional<String> n
      */
     public static CompletableFuture<BaseLabels> read(Registry registry, String repository, String reference) {
         return registry.manifest(repository, reference)
-                .thenCompose(manifest -> said(registry, repository, manifest, ImageLabels.BASE_DIGEST)
+                .thenCompose(manifest -> findMetadata(registry, repository, manifest, ImageLabels.BASE_DIGEST)
                         .thenApply(texts -> of(manifest.digest(), texts)));
     }
 
@@ -43,7 +43,7 @@ public record BaseLabels(Digest image, Optional<Digest> base, Optional<String> n
     public static CompletableFuture<Optional<String>> label(
             Registry registry, String repository, String reference, String key) {
         return registry.manifest(repository, reference)
-                .thenCompose(manifest -> said(registry, repository, manifest, key))
+                .thenCompose(manifest -> findMetadata(registry, repository, manifest, key))
                 .thenApply(texts -> Optional.ofNullable(texts.get(key)).filter(text -> !text.isBlank()));
     }
 
@@ -56,7 +56,7 @@ public record BaseLabels(Digest image, Optional<Digest> base, Optional<String> n
                 Optional.ofNullable(texts.get(ImageLabels.BASE_NAME)).filter(text -> !text.isBlank()));
     }
 
-    private static CompletableFuture<Map<String, String>> said(
+    private static CompletableFuture<Map<String, String>> findMetadata(
             Registry registry, String repository, Manifest manifest, String wanted) {
         if (manifest.annotations().containsKey(wanted)) {
             return CompletableFuture.completedFuture(manifest.annotations());
@@ -71,7 +71,7 @@ public record BaseLabels(Digest image, Optional<Digest> base, Optional<String> n
             return first.isEmpty()
                     ? CompletableFuture.completedFuture(Map.of())
                     : registry.manifest(repository, first.get().digest().toString())
-                            .thenCompose(each -> said(registry, repository, each, wanted));
+                            .thenCompose(each -> findMetadata(registry, repository, each, wanted));
         }
         if (manifest.blobs().isEmpty() || !isConfig(manifest.blobs().get(0))) {
             return CompletableFuture.completedFuture(Map.of());

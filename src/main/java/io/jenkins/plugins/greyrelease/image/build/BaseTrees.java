@@ -20,11 +20,11 @@ import java.util.stream.Stream;
 record BaseTrees(BaseImage base, Map<Platform, FileTree> trees) {
 
     /** Reads the trees; fails with {@link io.jenkins.plugins.greyrelease.http.HttpFailure}. */
-    static CompletableFuture<BaseTrees> read(BuildContext bench, BaseImage base) {
+    static CompletableFuture<BaseTrees> read(BuildContext context, BaseImage base) {
         Map<Platform, FileTree> trees = new LinkedHashMap<>();
         Map<Platform, BaseImage.Part> parts = base.parts();
         CompletableFuture<Void> all =
-                Futures.inOrder(parts.keySet(), platform -> tree(bench.trees(), base, parts.get(platform))
+                Futures.inOrder(parts.keySet(), platform -> tree(context.trees(), base, parts.get(platform))
                         .thenAccept(tree -> trees.put(platform, tree)));
         return all.thenApply(done -> new BaseTrees(base, trees));
     }
@@ -43,14 +43,14 @@ record BaseTrees(BaseImage base, Map<Platform, FileTree> trees) {
      * @throws BuildFailure if the same layers cannot serve all platforms, or the user does not exist
      */
     LayerOrder under(LayerOrder order, List<String> writable, Optional<String> user) {
-        List<String> places = Stream.concat(order.parts().stream().map(Part::to), writable.stream())
+        List<String> paths = Stream.concat(order.parts().stream().map(Part::to), writable.stream())
                 .toList();
         FileTree first = trees.values().iterator().next();
         for (Map.Entry<Platform, FileTree> each : trees.entrySet()) {
-            for (String place : places) {
-                if (!way(first, place).equals(way(each.getValue(), place))) {
+            for (String path : paths) {
+                if (!ancestors(first, path).equals(ancestors(each.getValue(), path))) {
                     throw new BuildFailure(
-                            "the base image " + named() + " has other folders, links or owners at " + place
+                            "the base image " + baseName() + " has other folders, links or owners at " + path
                                     + " for " + each.getKey() + " than for "
                                     + trees.keySet().iterator().next()
                                     + ", and the same layers go onto both; build each platform on its own"
@@ -61,7 +61,7 @@ record BaseTrees(BaseImage base, Map<Platform, FileTree> trees) {
         FileOwner owner = writable.isEmpty()
                 ? FileOwner.ROOT
                 : owner(first, user.or(base::user).orElse(""));
-        return order.on(new BaseFiles(first.around(places), writable, owner.uid(), owner.gid()));
+        return order.on(new BaseFiles(first.around(paths), writable, owner.uid(), owner.gid()));
     }
 
     private FileOwner owner(FileTree tree, String user) {
@@ -71,17 +71,17 @@ record BaseTrees(BaseImage base, Map<Platform, FileTree> trees) {
         }
         return FileOwner.of(user, tree)
                 .orElseThrow(() -> new BuildFailure("writable: the user '" + user
-                        + "' is not in /etc/passwd of the base image " + named()
+                        + "' is not in /etc/passwd of the base image " + baseName()
                         + "; name him by his number, such as user: \"1000:1000\""));
     }
 
-    private static List<Object> way(FileTree tree, String place) {
-        List<Object> way = new ArrayList<>();
-        for (String each = tree.follow(place); !each.isEmpty(); each = FileTree.parent(each)) {
-            tree.at(each).ifPresent(way::add);
-            way.add(each);
+    private static List<Object> ancestors(FileTree tree, String path) {
+        List<Object> ancestors = new ArrayList<>();
+        for (String each = tree.follow(path); !each.isEmpty(); each = FileTree.parent(each)) {
+            tree.at(each).ifPresent(ancestors::add);
+            ancestors.add(each);
         }
-        return way;
+        return ancestors;
     }
 
     /** @throws BuildFailure if a link in the new layers has a target that exists neither in them nor in the base */
@@ -92,12 +92,12 @@ record BaseTrees(BaseImage base, Map<Platform, FileTree> trees) {
                 .map(link -> link.getKey() + " (to /" + link.getValue() + ")")
                 .toList();
         if (!broken.isEmpty()) {
-            throw new BuildFailure("these links lead to what is neither in the image nor in " + named() + ": "
+            throw new BuildFailure("these links lead to what is neither in the image nor in " + baseName() + ": "
                     + String.join(", ", broken) + "; put there what they lead to, or take them out");
         }
     }
 
-    private String named() {
+    private String baseName() {
         return base.name().map(Object::toString).orElse(BaseDefinition.SCRATCH);
     }
 }

@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
  * @param oldestFirst one entry for each digest
  */
 public record BaseVersions(List<Version> oldestFirst) {
-    private static final Pattern BETWEEN = Pattern.compile("(?<=\\D)(?=\\d)|(?<=\\d)(?=\\D)");
+    private static final Pattern DIGIT_BOUNDARY = Pattern.compile("(?<=\\D)(?=\\d)|(?<=\\d)(?=\\D)");
 
     public BaseVersions {
         oldestFirst = List.copyOf(oldestFirst);
@@ -30,15 +30,15 @@ public record BaseVersions(List<Version> oldestFirst) {
     /** Sorts the versions, and merges those that have the same digest. */
     static BaseVersions of(List<Version> found) {
         Map<Digest, Version> distinct = new LinkedHashMap<>();
-        found.forEach(each -> distinct.merge(each.digest(), each, BaseVersions::both));
+        found.forEach(each -> distinct.merge(each.digest(), each, BaseVersions::merge));
         List<Version> all = new ArrayList<>(distinct.values());
         boolean dated = all.stream().allMatch(each -> each.created().isAfter(Instant.EPOCH));
-        Comparator<Version> byTag = Comparator.comparing(Version::shown, BaseVersions::natural);
+        Comparator<Version> byTag = Comparator.comparing(Version::displayName, BaseVersions::natural);
         all.sort(dated ? Comparator.comparing(Version::created).thenComparing(byTag) : byTag);
         return new BaseVersions(all);
     }
 
-    private static Version both(Version one, Version other) {
+    private static Version merge(Version one, Version other) {
         List<String> tags = new ArrayList<>(one.tags());
         tags.addAll(other.tags());
         tags.sort(BaseVersions::natural);
@@ -69,8 +69,8 @@ public record BaseVersions(List<Version> oldestFirst) {
     }
 
     private static int natural(String one, String other) {
-        String[] left = BETWEEN.split(one);
-        String[] right = BETWEEN.split(other);
+        String[] left = DIGIT_BOUNDARY.split(one);
+        String[] right = DIGIT_BOUNDARY.split(other);
         for (int i = 0; i < Math.min(left.length, right.length); i++) {
             int order = part(left[i], right[i]);
             if (order != 0) {

@@ -15,15 +15,15 @@ public final class BuildCancellation {
      * @param who a description of the user or event that stops the build
      */
     public void stop(String who) {
-        List<Runnable> told;
+        List<Runnable> toNotify;
         synchronized (listeners) {
             if (by != null) {
                 return;
             }
             by = who;
-            told = List.copyOf(listeners);
+            toNotify = List.copyOf(listeners);
         }
-        told.forEach(Runnable::run);
+        toNotify.forEach(Runnable::run);
     }
 
     /** Runs the listener on the thread that stops the build, or immediately if the build is already stopped. */

@@ -25,7 +25,7 @@ public record BuildContext(
         FileTrees trees,
         Function<LayerOrder, CompletableFuture<Layers>> layers,
         Consumer<String> log,
-        BuildCancellation halt) {
+        BuildCancellation cancellation) {
 
     /**
      * Locates a base image.
@@ -40,7 +40,7 @@ public record BuildContext(
 
     /** Makes layers, passes them to {@code work}, and deletes them whether it succeeds or fails. */
     public <T> CompletableFuture<T> withLayers(LayerOrder order, Function<Layers, CompletableFuture<T>> work) {
-        halt.check();
+        cancellation.check();
         return layers.apply(order).thenCompose(made -> Futures.attempt(() -> work.apply(made))
                 .whenComplete((result, failure) -> made.close()));
     }

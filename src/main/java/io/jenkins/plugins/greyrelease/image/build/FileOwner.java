@@ -33,9 +33,9 @@ record FileOwner(long uid, long gid) {
         return uid.flatMap(who -> gid.map(group -> new FileOwner(who, group)));
     }
 
-    private static Optional<Long> number(String said, Optional<String[]> line) {
-        if (said.matches(NUMBER)) {
-            return Optional.of(Long.parseLong(said));
+    private static Optional<Long> number(String nameOrId, Optional<String[]> line) {
+        if (nameOrId.matches(NUMBER)) {
+            return Optional.of(Long.parseLong(nameOrId));
         }
         return line.filter(fields -> fields.length > 2 && fields[2].matches(NUMBER))
                 .map(fields -> Long.parseLong(fields[2]));

@@ -59,7 +59,7 @@ final class ImageAssembly {
         rootfs.put("type", "layers");
         ArrayNode diffs = rootfs.withArray("diff_ids");
         ArrayNode history = config.withArray("history");
-        complete(history, diffs.size(), addition.created());
+        padHistory(history, diffs.size(), addition.created());
         for (LayerFile layer : addition.layers()) {
             diffs.add(layer.diffId());
             history.addObject()
@@ -80,12 +80,12 @@ final class ImageAssembly {
     /**
      * Adds a history entry for each layer that lacks one, because some tools reject images in which the counts differ.
      */
-    private static void complete(ArrayNode history, int layers, Instant created) {
-        int told = 0;
+    private static void padHistory(ArrayNode history, int layers, Instant created) {
+        int entries = 0;
         for (JsonNode line : history) {
-            told += line.path("empty_layer").asBoolean(false) ? 0 : 1;
+            entries += line.path("empty_layer").asBoolean(false) ? 0 : 1;
         }
-        for (int i = told; i < layers; i++) {
+        for (int i = entries; i < layers; i++) {
             history.addObject().put("created", created.toString()).put("comment", "from the base image");
         }
     }
@@ -111,7 +111,7 @@ final class ImageAssembly {
         }
         ObjectNode labels = (ObjectNode) config.get("Labels");
         // The base's provenance labels do not apply to this image.
-        labels.remove(ImageLabels.OURS);
+        labels.remove(ImageLabels.RESERVED);
         settings.labels().forEach(labels::put);
         addition.labels().forEach(labels::put);
     }

@@ -30,20 +30,20 @@ import java.util.function.Supplier;
  * <p>Threads: runs on the registry client's threads; nothing blocks.
  */
 final class ImageBuild {
-    private static final int AT_ONCE = 3;
+    private static final int MAX_PARALLEL = 3;
 
     private final Registry registry;
     private final ImageRef target;
     private final List<VersionTags.Tag> tags;
-    private final BuildContext bench;
+    private final BuildContext context;
     private final AtomicLong uploaded = new AtomicLong();
     private final AtomicLong kept = new AtomicLong();
-    private volatile String doing = "begins";
-    private CompletableFuture<Optional<String>> twin;
+    private volatile String activity = "begins";
+    private CompletableFuture<Optional<String>> baseRepository;
 
     /** @param tags the tags to set, in order */
-    ImageBuild(BuildContext bench, Registry registry, ImageRef target, List<VersionTags.Tag> tags) {
-        this.bench = bench;
+    ImageBuild(BuildContext context, Registry registry, ImageRef target, List<VersionTags.Tag> tags) {
+        this.context = context;
         this.registry = registry;
         this.target = target;
         this.tags = List.copyOf(tags);
@@ -51,7 +51,7 @@ final class ImageBuild {
 
     /** A human-readable description of the current activity. */
     String status() {
-        return doing;
+        return activity;
     }
 
     /**
@@ -62,31 +62,32 @@ final class ImageBuild {
      */
     CompletableFuture<BuiltImage> build(BaseImage base, Layers layers, ImageAssembly.Addition addition) {
         return baseLayers(base)
-                .thenCompose(done -> ParallelTasks.over(layers.made().layers(), AT_ONCE, layer -> layer(layers, layer)))
-                .thenCompose(done -> documents(base, addition))
-                .thenCompose(whole -> tag(whole, base));
+                .thenCompose(
+                        done -> ParallelTasks.over(layers.made().layers(), MAX_PARALLEL, layer -> layer(layers, layer)))
+                .thenCompose(done -> pushManifests(base, addition))
+                .thenCompose(rootManifest -> tag(rootManifest, base));
     }
 
     private CompletableFuture<Void> baseLayers(BaseImage base) {
         Map<Digest, Descriptor> blobs = new LinkedHashMap<>();
         base.parts().values().forEach(part -> part.layers().stream()
                 // Foreign layers are not stored in registries.
-                .filter(layer -> !layer.elsewhere())
+                .filter(layer -> !layer.isForeign())
                 .forEach(layer -> blobs.put(layer.digest(), layer)));
-        return ParallelTasks.over(blobs.values(), AT_ONCE, layer -> baseLayer(base, layer));
+        return ParallelTasks.over(blobs.values(), MAX_PARALLEL, layer -> baseLayer(base, layer));
     }
 
     private CompletableFuture<?> baseLayer(BaseImage base, Descriptor layer) {
         ImageRef from = base.name().orElseThrow();
-        doing = "brings layer " + layer.digest().shown() + " of the base to " + place();
-        return unlessThere(layer, () -> mounted(base, layer).thenCompose(mounted -> {
+        activity = "brings layer " + layer.digest().abbreviated() + " of the base to " + describeTarget();
+        return unlessPresent(layer, () -> mounted(base, layer).thenCompose(mounted -> {
                     if (mounted) {
                         kept.addAndGet(layer.size());
                         return CompletableFuture.completedFuture(null);
                     }
-                    bench.log()
-                            .accept("layer " + layer.digest().shown() + " of the base comes from " + from.registry()
-                                    + " (" + SizeText.of(layer.size()) + ")");
+                    context.log()
+                            .accept("layer " + layer.digest().abbreviated() + " of the base comes from "
+                                    + from.registry() + " (" + SizeText.of(layer.size()) + ")");
                     Registry source = Objects.requireNonNull(base.registry(), "scratch has no layers");
                     return upload(layer, source.blob(from.repository(), layer.digest()));
                 }))
@@ -98,18 +99,18 @@ final class ImageBuild {
      * images: the first application build uploads the layers, and all later builds mount them.
      */
     private CompletableFuture<Boolean> mounted(BaseImage base, Descriptor layer) {
-        return twin(base).thenCompose(twin -> {
-            Set<String> places = new LinkedHashSet<>(registry.holders(layer.digest()));
-            twin.ifPresent(places::add);
-            places.remove(target.repository());
-            return Futures.any(places, place -> mount(layer, place));
+        return baseRepository(base).thenCompose(baseRepository -> {
+            Set<String> repositories = new LinkedHashSet<>(registry.holders(layer.digest()));
+            baseRepository.ifPresent(repositories::add);
+            repositories.remove(target.repository());
+            return Futures.any(repositories, repository -> mount(layer, repository));
         });
     }
 
-    private CompletableFuture<Boolean> mount(Descriptor layer, String place) {
-        return registry.mount(target.repository(), layer.digest(), place).thenApply(done -> {
+    private CompletableFuture<Boolean> mount(Descriptor layer, String repository) {
+        return registry.mount(target.repository(), layer.digest(), repository).thenApply(done -> {
             if (!done) {
-                registry.held(place, layer.digest(), false);
+                registry.held(repository, layer.digest(), false);
             }
             return done;
         });
@@ -119,10 +120,10 @@ final class ImageBuild {
      * The repository of this registry that has the base image: the base's own repository, or a copy at the same path,
      * as harborSync makes.
      */
-    private synchronized CompletableFuture<Optional<String>> twin(BaseImage base) {
-        if (twin == null) {
+    private synchronized CompletableFuture<Optional<String>> baseRepository(BaseImage base) {
+        if (baseRepository == null) {
             ImageRef from = base.name().orElseThrow();
-            twin = from.registry().equals(target.registry())
+            baseRepository = from.registry().equals(target.registry())
                     ? CompletableFuture.completedFuture(Optional.of(from.repository()))
                     : registry.resolve(from.repository(), from.reference())
                             .thenApply(found -> found.map(same -> from.repository()))
@@ -130,21 +131,21 @@ final class ImageBuild {
                             // from.
                             .exceptionally(failure -> Optional.empty());
         }
-        return twin;
+        return baseRepository;
     }
 
     private CompletableFuture<?> layer(Layers layers, LayerFile layer) {
         Descriptor blob = ImageAssembly.descriptor(layer);
-        doing = "uploads layer '" + layer.name() + "' to " + place();
-        return unlessThere(blob, () -> upload(blob, layers.source(layer)).thenRun(() -> bench.log()
+        activity = "uploads layer '" + layer.name() + "' to " + describeTarget();
+        return unlessPresent(blob, () -> upload(blob, layers.source(layer)).thenRun(() -> context.log()
                 .accept("layer '" + layer.name() + "' uploaded: " + layer.files() + " files, "
                         + SizeText.of(layer.size()))));
     }
 
-    private CompletableFuture<?> unlessThere(Descriptor blob, Supplier<CompletableFuture<?>> otherwise) {
-        bench.halt().check();
-        return registry.has(target.repository(), blob.digest()).thenCompose(there -> {
-            if (there) {
+    private CompletableFuture<?> unlessPresent(Descriptor blob, Supplier<CompletableFuture<?>> otherwise) {
+        context.cancellation().check();
+        return registry.has(target.repository(), blob.digest()).thenCompose(exists -> {
+            if (exists) {
                 kept.addAndGet(blob.size());
                 return CompletableFuture.completedFuture(null);
             }
@@ -154,13 +155,15 @@ final class ImageBuild {
 
     private CompletableFuture<Void> upload(Descriptor blob, BlobSource source) {
         CompletableFuture<Void> upload = registry.upload(target.repository(), blob, source, uploaded::addAndGet);
-        bench.halt().onStop(() -> upload.completeExceptionally(bench.halt().failure()));
+        context.cancellation()
+                .onStop(() ->
+                        upload.completeExceptionally(context.cancellation().failure()));
         return upload;
     }
 
     /** Pushes the configuration and manifest of each platform, and an index if there are several platforms. */
-    private CompletableFuture<Manifest> documents(BaseImage base, ImageAssembly.Addition addition) {
-        doing = "writes the manifest to " + place();
+    private CompletableFuture<Manifest> pushManifests(BaseImage base, ImageAssembly.Addition addition) {
+        activity = "writes the manifest to " + describeTarget();
         Map<Platform, Manifest> manifests = new LinkedHashMap<>();
         CompletableFuture<Void> all = CompletableFuture.completedFuture(null);
         for (Map.Entry<Platform, BaseImage.Part> part : base.parts().entrySet()) {
@@ -170,7 +173,7 @@ final class ImageBuild {
                     MediaTypes.OCI_MANIFEST,
                     ImageAssembly.manifest(part.getValue().manifest(), described, addition));
             manifests.put(part.getKey(), manifest);
-            all = all.thenCompose(done -> unlessThere(described, () -> upload(described, JsonBytes.source(config))))
+            all = all.thenCompose(done -> unlessPresent(described, () -> upload(described, JsonBytes.source(config))))
                     .thenCompose(done -> put(manifest));
         }
         if (manifests.size() == 1) {
@@ -187,19 +190,19 @@ final class ImageBuild {
         return registry.put(target.repository(), manifest.digest().toString(), manifest);
     }
 
-    private CompletableFuture<BuiltImage> tag(Manifest whole, BaseImage base) {
-        doing = "sets the tags of " + place();
-        return new VersionTags(bench, registry, target.repository())
-                .set(tags, whole)
+    private CompletableFuture<BuiltImage> tag(Manifest rootManifest, BaseImage base) {
+        activity = "sets the tags of " + describeTarget();
+        return new VersionTags(context, registry, target.repository())
+                .set(tags, rootManifest)
                 .thenApply(done -> new BuiltImage(
-                        target.at(whole.digest()),
+                        target.at(rootManifest.digest()),
                         base.name(),
                         base.parts().keySet().stream().toList(),
                         uploaded.get(),
                         kept.get()));
     }
 
-    private String place() {
+    private String describeTarget() {
         return target.repository() + " at registry " + registry.name();
     }
 }

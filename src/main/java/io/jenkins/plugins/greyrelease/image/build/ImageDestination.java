@@ -77,7 +77,7 @@ public record ImageDestination(Registry registry, String host, String prefix) {
     }
 
     /** The same registry without the prefix, where base images that all projects share may be stored. */
-    ImageDestination top() {
+    ImageDestination withoutPrefix() {
         return new ImageDestination(registry, host, "");
     }
 

@@ -29,12 +29,13 @@ public final class ImageLabels {
     public static final String INTO = "io.jenkins.plugins.grey-release.into";
 
     /** All labels that a build writes itself. */
-    static final List<String> OURS = List.of(BASE_NAME, BASE_DIGEST, SOURCE, REVISION, CREATED, VERSION, TYPE, INTO);
+    static final List<String> RESERVED =
+            List.of(BASE_NAME, BASE_DIGEST, SOURCE, REVISION, CREATED, VERSION, TYPE, INTO);
 
     private ImageLabels() {}
 
     /** Whether the label is reserved for the build, so that users may not set it. */
-    public static boolean isOurs(String key) {
-        return OURS.contains(key);
+    public static boolean isReserved(String key) {
+        return RESERVED.contains(key);
     }
 }

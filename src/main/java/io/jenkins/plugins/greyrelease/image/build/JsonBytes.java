@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 /** Reads and provides blobs that fit into memory, such as image configurations and build contexts. */
 public final class JsonBytes {
     /** The size limit. A larger blob is not a real image configuration. */
-    public static final int MOST = 8 * 1024 * 1024;
+    public static final int MAX_BYTES = 8 * 1024 * 1024;
 
     private JsonBytes() {}
 
@@ -27,10 +27,10 @@ public final class JsonBytes {
      * @return fails with a {@link BuildFailure} if the blob is too large or does not match its digest
      */
     public static CompletableFuture<byte[]> read(Registry registry, String repository, Descriptor blob) {
-        if (blob.size() > MOST) {
+        if (blob.size() > MAX_BYTES) {
             return CompletableFuture.failedFuture(
                     new BuildFailure(registry.name() + ": " + repository + ": the configuration " + blob.digest()
-                            + " has " + blob.size() + " bytes, at most " + MOST + " are read"));
+                            + " has " + blob.size() + " bytes, at most " + MAX_BYTES + " are read"));
         }
         return read(registry.blob(repository, blob.digest())).thenApply(bytes -> {
             if (!Digest.sha256(bytes).equals(blob.digest())) {
@@ -41,13 +41,13 @@ public final class JsonBytes {
         });
     }
 
-    /** Reads a whole source that is known to have at most {@link #MOST} bytes. */
+    /** Reads a whole source that is known to have at most {@link #MAX_BYTES} bytes. */
     public static CompletableFuture<byte[]> read(BlobSource source) {
         return source.open(0).thenCompose(reader -> all(reader).whenComplete((bytes, failure) -> reader.close()));
     }
 
     private static CompletableFuture<byte[]> all(BlobReader reader) {
-        return reader.next(MOST + 1).thenApply(buffer -> {
+        return reader.next(MAX_BYTES + 1).thenApply(buffer -> {
             byte[] bytes = new byte[buffer.remaining()];
             buffer.get(bytes);
             return bytes;

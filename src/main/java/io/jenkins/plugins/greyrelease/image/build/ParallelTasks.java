@@ -15,42 +15,43 @@ final class ParallelTasks<T> {
     private int running;
     private Throwable failure;
 
-    private ParallelTasks(Collection<T> things, Function<T, CompletableFuture<?>> work) {
-        this.waiting = new ArrayDeque<>(things);
+    private ParallelTasks(Collection<T> items, Function<T, CompletableFuture<?>> work) {
+        this.waiting = new ArrayDeque<>(items);
         this.work = work;
     }
 
     /**
      * Starts the tasks.
      *
-     * @param lanes the maximum number of concurrent tasks, at least 1
+     * @param concurrency the maximum number of concurrent tasks, at least 1
      * @return completes when all tasks are done; fails with the first failure after the running tasks have ended
      */
-    static <T> CompletableFuture<Void> over(Collection<T> things, int lanes, Function<T, CompletableFuture<?>> work) {
-        ParallelTasks<T> all = new ParallelTasks<>(things, work);
-        for (int i = 0; i < Math.max(1, Math.min(lanes, things.size())); i++) {
+    static <T> CompletableFuture<Void> over(
+            Collection<T> items, int concurrency, Function<T, CompletableFuture<?>> work) {
+        ParallelTasks<T> all = new ParallelTasks<>(items, work);
+        for (int i = 0; i < Math.max(1, Math.min(concurrency, items.size())); i++) {
             all.next();
         }
         return all.done;
     }
 
     private void next() {
-        T thing;
+        T item;
         synchronized (this) {
-            thing = failure == null ? waiting.poll() : null;
-            if (thing != null) {
+            item = failure == null ? waiting.poll() : null;
+            if (item != null) {
                 running++;
             }
         }
-        if (thing == null) {
+        if (item == null) {
             endIfIdle();
             return;
         }
-        Futures.attempt(() -> work.apply(thing)).whenComplete((result, broken) -> {
+        Futures.attempt(() -> work.apply(item)).whenComplete((result, error) -> {
             synchronized (this) {
                 running--;
-                if (broken != null && failure == null) {
-                    failure = broken;
+                if (error != null && failure == null) {
+                    failure = error;
                 }
             }
             next();

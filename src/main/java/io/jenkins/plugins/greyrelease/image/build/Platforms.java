@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 /** Parses and matches the platforms that an image is built for. */
 public final class Platforms {
     /** The default if no platform is specified and the base does not determine one. */
-    public static final Platform USUAL = new Platform("linux", "amd64", Optional.empty());
+    public static final Platform DEFAULT = new Platform("linux", "amd64", Optional.empty());
 
     private static final String ARM64 = "arm64";
 
@@ -18,20 +18,20 @@ public final class Platforms {
     /**
      * Parses a list of platforms.
      *
-     * @param bad receives a message for each invalid or duplicate entry
+     * @param onError receives a message for each invalid or duplicate entry
      */
-    public static List<Platform> read(List<String> texts, Consumer<String> bad) {
+    public static List<Platform> read(List<String> texts, Consumer<String> onError) {
         List<Platform> platforms = new ArrayList<>();
         for (String text : texts) {
             try {
                 Platform platform = Platform.of(text);
                 if (platforms.contains(platform)) {
-                    bad.accept("'" + text + "' is there twice");
+                    onError.accept("'" + text + "' is there twice");
                 } else {
                     platforms.add(platform);
                 }
             } catch (IllegalArgumentException e) {
-                bad.accept(e.getMessage());
+                onError.accept(e.getMessage());
             }
         }
         return platforms;
@@ -41,12 +41,12 @@ public final class Platforms {
      * Whether an image's platform satisfies the requested platform. Any variant fits if none is requested, and
      * {@code v8} is the default variant of arm64.
      */
-    static boolean fits(Platform has, Platform wanted) {
-        return has.os().equals(wanted.os())
-                && has.architecture().equals(wanted.architecture())
+    static boolean fits(Platform actual, Platform wanted) {
+        return actual.os().equals(wanted.os())
+                && actual.architecture().equals(wanted.architecture())
                 && (wanted.variant().isEmpty()
-                        || wanted.variant().equals(has.variant())
-                        || (isPlainArm64(has) && isPlainArm64(wanted)));
+                        || wanted.variant().equals(actual.variant())
+                        || (isPlainArm64(actual) && isPlainArm64(wanted)));
     }
 
     private static boolean isPlainArm64(Platform platform) {

@@ -22,12 +22,12 @@ public record SourceOrigin(Optional<String> source, Optional<String> revision, I
     /** Fills unspecified values from a Git checkout. */
     SourceOrigin or(Checkout checkout) {
         return new SourceOrigin(
-                source.or(() -> said(checkout.source())),
-                revision.or(() -> said(checkout.revision())),
+                source.or(() -> nonEmpty(checkout.source())),
+                revision.or(() -> nonEmpty(checkout.revision())),
                 created.equals(Instant.EPOCH) ? checkout.committed() : created);
     }
 
-    private static Optional<String> said(String text) {
+    private static Optional<String> nonEmpty(String text) {
         return text.isEmpty() ? Optional.empty() : Optional.of(text);
     }
 

@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
  * Sets the tags of an image that has been pushed. A version tag is immutable; other tags are moved. Each tag is
  * verified by reading it back.
  */
-public record VersionTags(BuildContext bench, Registry registry, String repository) {
+public record VersionTags(BuildContext context, Registry registry, String repository) {
     /**
      * A tag to set.
      *
@@ -37,47 +37,48 @@ public record VersionTags(BuildContext bench, Registry registry, String reposito
      * @return fails with {@link BuildFailure} if an immutable tag points to another image, or with
      *     {@link io.jenkins.plugins.greyrelease.http.HttpFailure}
      */
-    public CompletableFuture<Void> set(List<Tag> tags, Manifest whole) {
-        return Futures.inOrder(tags, tag -> set(tag, whole));
+    public CompletableFuture<Void> set(List<Tag> tags, Manifest manifest) {
+        return Futures.inOrder(tags, tag -> set(tag, manifest));
     }
 
-    private CompletableFuture<Void> set(Tag tag, Manifest whole) {
-        bench.halt().check();
+    private CompletableFuture<Void> set(Tag tag, Manifest manifest) {
+        context.cancellation().check();
         return registry.stored(repository, tag.name())
                 .thenCompose(before -> {
                     Optional<Digest> other =
-                            before.map(Registry.Stored::digest).filter(digest -> !digest.equals(whole.digest()));
+                            before.map(Registry.Stored::digest).filter(digest -> !digest.equals(manifest.digest()));
                     if (other.isPresent() && !tag.movable()) {
                         throw new BuildFailure(
-                                "the version " + tag.name() + " of " + place() + " is there and is another"
+                                "the version " + tag.name() + " of " + describeTarget() + " is there and is another"
                                         + " image, " + other.get() + "; versions stay what they are: give this one, "
-                                        + whole.digest() + ", a new 'tag'");
+                                        + manifest.digest() + ", a new 'tag'");
                     }
-                    other.ifPresent(digest -> bench.log()
-                            .accept("the tag " + tag.name() + " of " + place() + " is moved; it stood for " + digest));
+                    other.ifPresent(digest -> context.log()
+                            .accept("the tag " + tag.name() + " of " + describeTarget() + " is moved; it stood for "
+                                    + digest));
                     return before.isPresent() && other.isEmpty()
                             ? CompletableFuture.completedFuture(null)
-                            : registry.put(repository, tag.name(), whole);
+                            : registry.put(repository, tag.name(), manifest);
                 })
-                .thenCompose(done -> proven(tag.name(), whole.digest()));
+                .thenCompose(done -> verify(tag.name(), manifest.digest()));
     }
 
     /** Reads the tag back, because a successful response only shows that the write was accepted. */
-    private CompletableFuture<Void> proven(String tag, Digest digest) {
+    private CompletableFuture<Void> verify(String tag, Digest digest) {
         return registry.stored(repository, tag).thenAccept(found -> {
             if (found.filter(now -> now.digest().equals(digest)).isEmpty()) {
                 throw new BuildFailure(
-                        "the tag " + tag + " of " + place() + " was set to " + digest + " and stands for "
+                        "the tag " + tag + " of " + describeTarget() + " was set to " + digest + " and stands for "
                                 + found.map(now -> now.digest().toString()).orElse("nothing")
                                 + "; somebody else writes it too, or it is protected: take another tag");
             }
-            found.flatMap(Registry.Stored::barred).ifPresent(why -> bench.log()
+            found.flatMap(Registry.Stored::barred).ifPresent(reason -> context.log()
                     .accept("nobody may pull " + repository + ":" + tag + " from registry " + registry.name() + " yet: "
-                            + why));
+                            + reason));
         });
     }
 
-    private String place() {
+    private String describeTarget() {
         return repository + " at registry " + registry.name();
     }
 }

@@ -31,19 +31,19 @@ public record Checkout(String source, String revision, Instant committed, String
      *
      * @return {@link #NONE} if the directory is not in a checkout
      */
-    public static Checkout of(Path folder) {
+    public static Checkout of(Path directory) {
         try {
-            Optional<GitFolder> git = GitFolder.around(folder);
+            Optional<GitFolder> git = GitFolder.enclosing(directory);
             return git.isEmpty() ? NONE : read(git.get());
         } catch (IOException | IllegalArgumentException e) {
-            return new Checkout("", "", Instant.EPOCH, Causes.words(e));
+            return new Checkout("", "", Instant.EPOCH, Causes.describe(e));
         }
     }
 
     /** The branch of the checkout that contains a directory; empty if there is no checkout, or HEAD is detached. */
-    public static Optional<String> branch(Path folder) {
+    public static Optional<String> branch(Path directory) {
         try {
-            Optional<GitFolder> git = GitFolder.around(folder);
+            Optional<GitFolder> git = GitFolder.enclosing(directory);
             return git.isEmpty() ? Optional.empty() : git.get().branch();
         } catch (IOException e) {
             return Optional.empty();
@@ -63,7 +63,7 @@ public record Checkout(String source, String revision, Instant committed, String
                     source,
                     revision.get(),
                     Instant.EPOCH,
-                    "when " + revision.get() + " was committed could not be read: " + Causes.words(e));
+                    "when " + revision.get() + " was committed could not be read: " + Causes.describe(e));
         }
     }
 
@@ -73,8 +73,8 @@ public record Checkout(String source, String revision, Instant committed, String
     }
 
     /** Makes a URL safe to publish: removes the user and password, and the query and fragment of an HTTP URL. */
-    private static String plain(String address) {
-        String plain = Redaction.plain(address.strip());
+    private static String plain(String url) {
+        String plain = Redaction.plain(url.strip());
         return WEB.matcher(plain).matches() ? AFTER_PATH.matcher(plain).replaceFirst("") : plain;
     }
 }

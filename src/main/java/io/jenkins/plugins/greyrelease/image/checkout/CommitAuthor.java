@@ -7,7 +7,7 @@ public record CommitAuthor(String name, String email) implements Serializable {
     private static final long serialVersionUID = 1L;
 
     /** For example {@code Eve Smith <eve@corp.example>}. */
-    public String words() {
+    public String describe() {
         return name + " <" + email + ">";
     }
 }

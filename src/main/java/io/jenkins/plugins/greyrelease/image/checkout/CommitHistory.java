@@ -22,13 +22,13 @@ import java.util.Set;
  *
  * @param source the remote URL, without credentials; empty if unknown
  * @param head the commit that is checked out; empty if unknown
- * @param commits the head and its ancestors, at most {@value #MOST}; children come before parents unless clocks were
- *     skewed
+ * @param commits the head and its ancestors, at most {@value #MAX_COMMITS}; children come before parents unless clocks
+ *     were skewed
  * @param problem why the history could not be read; empty if there was no error
  */
 public record CommitHistory(String source, String head, List<Commit> commits, String problem) implements Serializable {
     /** About 30 KB on disk. A release rarely has more new commits. */
-    static final int MOST = 1000;
+    static final int MAX_COMMITS = 1000;
 
     private static final long serialVersionUID = 1L;
     /** The search depth: a checkout may be in a subdirectory of the workspace, or one level below that. */
@@ -67,7 +67,7 @@ public record CommitHistory(String source, String head, List<Commit> commits, St
             }
             return all;
         } catch (IOException | UncheckedIOException e) {
-            return List.of(new CommitHistory("", "", List.of(), Causes.words(e)));
+            return List.of(new CommitHistory("", "", List.of(), Causes.describe(e)));
         }
     }
 
@@ -77,9 +77,10 @@ public record CommitHistory(String source, String head, List<Commit> commits, St
         try {
             source = Checkout.source(git);
             head = git.head().orElse("");
-            return new CommitHistory(source, head, head.isEmpty() ? List.of() : GitLog.read(git, head, MOST), "");
+            return new CommitHistory(
+                    source, head, head.isEmpty() ? List.of() : GitLog.read(git, head, MAX_COMMITS), "");
         } catch (IOException | IllegalArgumentException e) {
-            return new CommitHistory(source, head, List.of(), Causes.words(e));
+            return new CommitHistory(source, head, List.of(), Causes.describe(e));
         }
     }
 
@@ -99,30 +100,30 @@ public record CommitHistory(String source, String head, List<Commit> commits, St
     public Since since(String before) {
         Map<String, Commit> known = new LinkedHashMap<>();
         commits.forEach(commit -> known.put(commit.id(), commit));
-        Set<String> old = reach(before, known, Set.of());
-        Set<String> fresh = reach(head, known, old);
+        Set<String> oldIds = reachable(before, known, Set.of());
+        Set<String> newIds = reachable(head, known, oldIds);
         List<Commit> all =
-                commits.stream().filter(commit -> fresh.contains(commit.id())).toList();
-        boolean cut = fresh.stream().anyMatch(id -> !known.containsKey(id));
-        return new Since(all, cut ? cut() : "");
+                commits.stream().filter(commit -> newIds.contains(commit.id())).toList();
+        boolean isTruncated = newIds.stream().anyMatch(id -> !known.containsKey(id));
+        return new Since(all, isTruncated ? truncationReason() : "");
     }
 
     /** Explains why older commits are missing. */
-    public String cut() {
-        return commits.size() < MOST
+    public String truncationReason() {
+        return commits.size() < MAX_COMMITS
                 ? "the checkout of " + source + " is shallow and has only " + commits.size() + " commits"
-                : "only the newest " + MOST + " commits of " + source + " are looked at";
+                : "only the newest " + MAX_COMMITS + " commits of " + source + " are looked at";
     }
 
     /**
      * The ids of a commit and its ancestors, except the excluded ones. Includes parent ids whose commits were not read.
      */
-    private static Set<String> reach(String from, Map<String, Commit> known, Set<String> without) {
+    private static Set<String> reachable(String from, Map<String, Commit> known, Set<String> excluded) {
         Set<String> seen = new HashSet<>();
         Deque<String> next = new ArrayDeque<>(List.of(from));
         while (!next.isEmpty()) {
             String id = next.pop();
-            if (!without.contains(id) && seen.add(id) && known.containsKey(id)) {
+            if (!excluded.contains(id) && seen.add(id) && known.containsKey(id)) {
                 next.addAll(known.get(id).parents());
             }
         }

@@ -13,7 +13,7 @@ import java.io.IOException;
 final class Delta {
     private final byte[] base;
     private final byte[] delta;
-    private int at;
+    private int position;
 
     private Delta(byte[] base, byte[] delta) {
         this.base = base;
@@ -33,30 +33,30 @@ final class Delta {
         if (size() != base.length) {
             throw new IOException("an object in a pack is damaged: its difference is to another base");
         }
-        int wanted = size();
-        if (wanted > GitObjects.BIGGEST) {
-            throw new IOException("an object of " + wanted + " bytes is no commit");
+        int resultSize = size();
+        if (resultSize > GitObjects.MAX_OBJECT_BYTES) {
+            throw new IOException("an object of " + resultSize + " bytes is no commit");
         }
-        ByteArrayOutputStream out = new ByteArrayOutputStream(wanted);
-        while (at < delta.length && out.size() <= wanted) {
-            int order = next();
-            if ((order & 0x80) != 0) {
-                int from = bytes(order, 4);
-                int length = bytes(order >> 4, 3);
+        ByteArrayOutputStream out = new ByteArrayOutputStream(resultSize);
+        while (position < delta.length && out.size() <= resultSize) {
+            int instruction = next();
+            if ((instruction & 0x80) != 0) {
+                int from = bytes(instruction, 4);
+                int length = bytes(instruction >> 4, 3);
                 out.write(base, from, length == 0 ? 0x10000 : length);
             } else {
-                out.write(delta, at, order);
-                at += order;
+                out.write(delta, position, instruction);
+                position += instruction;
             }
         }
-        if (out.size() != wanted) {
-            throw new IOException("an object in a pack is damaged: " + out.size() + " bytes instead of " + wanted);
+        if (out.size() != resultSize) {
+            throw new IOException("an object in a pack is damaged: " + out.size() + " bytes instead of " + resultSize);
         }
         return out.toByteArray();
     }
 
     private int next() {
-        return delta[at++] & 0xff;
+        return delta[position++] & 0xff;
     }
 
     /** Reads a varint: seven bits in each byte, least significant first. */
@@ -73,10 +73,10 @@ final class Delta {
     }
 
     /** Reads a little-endian number. The bits of the instruction select which of its bytes are present. */
-    private int bytes(int which, int most) {
+    private int bytes(int presentBits, int maxBytes) {
         int number = 0;
-        for (int i = 0; i < most; i++) {
-            if ((which >> i & 1) != 0) {
+        for (int i = 0; i < maxBytes; i++) {
+            if ((presentBits >> i & 1) != 0) {
                 number |= next() << 8 * i;
             }
         }

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 public final class GitConfig {
     private static final Pattern SECTION = Pattern.compile("\\[\\s*remote\\s+\"([^\"]*)\"\\s*].*");
     private static final Pattern URL = Pattern.compile("(?i)url\\s*=\\s*\"?([^\"#;]*[^\"#;\\s])\"?\\s*(?:[#;].*)?");
-    private static final String USUAL_REMOTE = "origin";
+    private static final String DEFAULT_REMOTE = "origin";
 
     private GitConfig() {}
 
@@ -29,7 +29,7 @@ public final class GitConfig {
                 remotes.putIfAbsent(section, url.group(1));
             }
         }
-        return Optional.ofNullable(remotes.get(USUAL_REMOTE))
+        return Optional.ofNullable(remotes.get(DEFAULT_REMOTE))
                 .or(() -> remotes.values().stream().findFirst());
     }
 }

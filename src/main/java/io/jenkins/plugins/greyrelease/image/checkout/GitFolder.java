@@ -17,13 +17,13 @@ record GitFolder(Path own, Path common) {
     private static final Pattern ID = Pattern.compile("[0-9a-f]{40}|[0-9a-f]{64}");
     private static final String REF = "ref:";
     private static final String BRANCH = REF + " refs/heads/";
-    private static final int MOST_STEPS = 5;
-    private static final int BIGGEST = 1024 * 1024;
+    private static final int MAX_REF_DEPTH = 5;
+    private static final int MAX_FILE_BYTES = 1024 * 1024;
     /** Enough bytes for half a million branches and tags. */
-    private static final int MOST_REFS = 64 * 1024 * 1024;
+    private static final int MAX_PACKED_REFS_BYTES = 64 * 1024 * 1024;
 
     /** The Git directory of the checkout that contains a directory; empty if there is no such checkout. */
-    static Optional<GitFolder> around(Path folder) throws IOException {
+    static Optional<GitFolder> enclosing(Path folder) throws IOException {
         for (Path each = folder.toAbsolutePath().normalize(); each != null; each = each.getParent()) {
             Optional<GitFolder> git = of(each);
             if (git.isPresent()) {
@@ -37,7 +37,7 @@ record GitFolder(Path own, Path common) {
     static Optional<GitFolder> of(Path checkout) throws IOException {
         Path git = checkout.resolve(".git");
         if (Files.isDirectory(git)) {
-            return Optional.of(kept(git));
+            return Optional.of(fromGitDir(git));
         }
         if (!Files.isRegularFile(git)) {
             return Optional.empty();
@@ -47,11 +47,11 @@ record GitFolder(Path own, Path common) {
         if (!text.startsWith("gitdir:")) {
             throw new IOException(git + " names no folder of Git's");
         }
-        return Optional.of(kept(
+        return Optional.of(fromGitDir(
                 checkout.resolve(text.substring("gitdir:".length()).strip()).normalize()));
     }
 
-    private static GitFolder kept(Path own) throws IOException {
+    private static GitFolder fromGitDir(Path own) throws IOException {
         Path common = own.resolve("commondir");
         return new GitFolder(
                 own,
@@ -64,27 +64,27 @@ record GitFolder(Path own, Path common) {
 
     /** The commit that is checked out; empty if the branch has no commits yet. */
     Optional<String> head() throws IOException {
-        String now = text(own.resolve("HEAD")).strip();
-        for (int step = 0; step < MOST_STEPS; step++) {
-            if (ID.matcher(now).matches()) {
-                return Optional.of(now);
+        String target = text(own.resolve("HEAD")).strip();
+        for (int step = 0; step < MAX_REF_DEPTH; step++) {
+            if (ID.matcher(target).matches()) {
+                return Optional.of(target);
             }
-            if (!now.startsWith(REF)) {
+            if (!target.startsWith(REF)) {
                 throw new IOException("HEAD of " + own + " is neither a commit nor the name of a branch");
             }
-            Optional<String> next = ref(now.substring(REF.length()).strip());
+            Optional<String> next = ref(target.substring(REF.length()).strip());
             if (next.isEmpty()) {
                 return next;
             }
-            now = next.get();
+            target = next.get();
         }
         throw new IOException("HEAD of " + own + " leads from one name to another");
     }
 
     /** The branch that is checked out; empty if HEAD is detached. */
     Optional<String> branch() throws IOException {
-        String now = text(own.resolve("HEAD")).strip();
-        return now.startsWith(BRANCH) ? Optional.of(now.substring(BRANCH.length())) : Optional.empty();
+        String target = text(own.resolve("HEAD")).strip();
+        return target.startsWith(BRANCH) ? Optional.of(target.substring(BRANCH.length())) : Optional.empty();
     }
 
     private Optional<String> ref(String name) throws IOException {
@@ -99,7 +99,7 @@ record GitFolder(Path own, Path common) {
         if (!Files.isRegularFile(packed)) {
             return Optional.empty();
         }
-        return text(packed, MOST_REFS)
+        return text(packed, MAX_PACKED_REFS_BYTES)
                 .lines()
                 .filter(line -> line.endsWith(" " + name))
                 .map(line -> line.substring(0, line.indexOf(' ')))
@@ -116,12 +116,12 @@ record GitFolder(Path own, Path common) {
     }
 
     private static String text(Path file) throws IOException {
-        return text(file, BIGGEST);
+        return text(file, MAX_FILE_BYTES);
     }
 
-    static String text(Path file, int most) throws IOException {
+    static String text(Path file, int maxBytes) throws IOException {
         try {
-            return TextDecoder.read(file, most);
+            return TextDecoder.read(file, maxBytes);
         } catch (TextDecoder.EncodingException e) {
             throw new IOException(file + " " + e.getMessage(), e);
         }

@@ -20,15 +20,21 @@ final class GitLog {
     private GitLog() {}
 
     /** A commit and its ancestors, newest first, up to a limit. */
-    static List<Commit> read(GitFolder git, String head, int most) throws IOException {
-        Optional<List<Commit>> told = byGit(git, head, most);
-        return told.isPresent() ? told.get() : fromFiles(git.objects(), head, most);
+    static List<Commit> read(GitFolder git, String head, int maxCommits) throws IOException {
+        Optional<List<Commit>> output = byGit(git, head, maxCommits);
+        return output.isPresent() ? output.get() : fromFiles(git.objects(), head, maxCommits);
     }
 
     /** Returns empty if git is not installed or exits with an error. */
-    static Optional<List<Commit>> byGit(GitFolder git, String head, int most) throws IOException {
+    static Optional<List<Commit>> byGit(GitFolder git, String head, int maxCommits) throws IOException {
         ProcessBuilder command = new ProcessBuilder(
-                        "git", "--git-dir=" + git.own(), "rev-list", "--header", "--max-count=" + most, head, "--")
+                        "git",
+                        "--git-dir=" + git.own(),
+                        "rev-list",
+                        "--header",
+                        "--max-count=" + maxCommits,
+                        head,
+                        "--")
                 .redirectError(ProcessBuilder.Redirect.DISCARD);
         // Do not fetch objects that a partial clone lacks.
         command.environment().put("GIT_NO_LAZY_FETCH", "1");
@@ -39,9 +45,9 @@ final class GitLog {
             // git is not installed, so the caller reads the files instead.
             return Optional.empty();
         }
-        try (InputStream told = process.getInputStream()) {
+        try (InputStream output = process.getInputStream()) {
             process.getOutputStream().close();
-            String all = new String(told.readAllBytes(), StandardCharsets.UTF_8);
+            String all = new String(output.readAllBytes(), StandardCharsets.UTF_8);
             return process.waitFor() == 0 ? Optional.of(parsed(all)) : Optional.empty();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -63,12 +69,12 @@ final class GitLog {
     private record Dated(Commit commit, long time) {}
 
     /** Reads the commits from the object files. The next commit is always the newest parent of those already read. */
-    static List<Commit> fromFiles(GitObjects objects, String head, int most) throws IOException {
+    static List<Commit> fromFiles(GitObjects objects, String head, int maxCommits) throws IOException {
         List<Commit> commits = new ArrayList<>();
         Set<String> seen = new HashSet<>(Set.of(head));
         PriorityQueue<Dated> next = new PriorityQueue<>((one, other) -> Long.compare(other.time(), one.time()));
         next.add(dated(objects, head).orElseThrow(() -> new IOException("the commit " + head + " is not there")));
-        while (!next.isEmpty() && commits.size() < most) {
+        while (!next.isEmpty() && commits.size() < maxCommits) {
             Commit commit = next.remove().commit();
             commits.add(commit);
             for (String parent : commit.parents()) {

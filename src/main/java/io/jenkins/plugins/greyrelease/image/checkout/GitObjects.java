@@ -22,7 +22,7 @@ import java.util.zip.InflaterInputStream;
  */
 record GitObjects(Path folder) {
     /** The size limit. A larger object is not a real commit. */
-    static final int BIGGEST = 1024 * 1024;
+    static final int MAX_OBJECT_BYTES = 1024 * 1024;
 
     /** The content of an object, without its header; empty if there is no such object. */
     Optional<byte[]> read(String id) throws IOException {
@@ -44,7 +44,7 @@ record GitObjects(Path folder) {
         for (int i = 0; i < all.size(); i++) {
             Path alternates = all.get(i).resolve("info/alternates");
             if (Files.isRegularFile(alternates)) {
-                for (String line : GitFolder.text(alternates, BIGGEST).split("\\R")) {
+                for (String line : GitFolder.text(alternates, MAX_OBJECT_BYTES).split("\\R")) {
                     Path other = all.get(i).resolve(line).normalize();
                     if (!line.isBlank() && !line.startsWith("#") && known.add(other)) {
                         all.add(other);
@@ -61,14 +61,14 @@ record GitObjects(Path folder) {
             return Optional.empty();
         }
         try (InputStream in = new InflaterInputStream(Files.newInputStream(file))) {
-            byte[] all = in.readNBytes(BIGGEST);
+            byte[] all = in.readNBytes(MAX_OBJECT_BYTES);
             int end = 0;
             while (end < all.length && all[end] != 0) {
                 end++;
             }
-            String heading = new String(all, 0, end, StandardCharsets.UTF_8);
-            if (!heading.startsWith("commit ")) {
-                throw new IOException(id + " is no commit but '" + heading + "'");
+            String header = new String(all, 0, end, StandardCharsets.UTF_8);
+            if (!header.startsWith("commit ")) {
+                throw new IOException(id + " is no commit but '" + header + "'");
             }
             return Optional.of(Arrays.copyOfRange(all, Math.min(all.length, end + 1), all.length));
         }

@@ -19,15 +19,15 @@ import java.util.zip.Inflater;
 final class Pack implements AutoCloseable {
     private static final int MAGIC = 0xff744f63;
     private static final int VERSION = 2;
-    private static final int HEADING = 8;
+    private static final int HEADER_SIZE = 8;
     private static final int FANOUT = 256 * 4;
     private static final int COMMIT = 1;
     private static final int BY_OFFSET = 6;
     private static final int BY_ID = 7;
     /** Git itself creates delta chains of at most 4,095 objects. */
-    private static final int LONGEST_CHAIN = 4096;
+    private static final int MAX_DELTA_CHAIN = 4096;
 
-    private static final int PIECE = 8192;
+    private static final int BUFFER_SIZE = 8192;
 
     private final Path index;
     private final int idLength;
@@ -74,10 +74,10 @@ final class Pack implements AutoCloseable {
             throw new IOException(index + " has a form that is not understood");
         }
         int first = id[0] & 0xff;
-        long low = first == 0 ? 0 : number(HEADING + (first - 1) * 4L);
-        long high = number(HEADING + first * 4L);
-        long count = number(HEADING + FANOUT - 4);
-        long ids = HEADING + FANOUT;
+        long low = first == 0 ? 0 : number(HEADER_SIZE + (first - 1) * 4L);
+        long high = number(HEADER_SIZE + first * 4L);
+        long count = number(HEADER_SIZE + FANOUT - 4);
+        long ids = HEADER_SIZE + FANOUT;
         byte[] found = new byte[idLength];
         while (low < high) {
             long middle = (low + high) >>> 1;
@@ -109,7 +109,7 @@ final class Pack implements AutoCloseable {
     }
 
     private byte[] object(long at, int depth) throws IOException {
-        if (depth > LONGEST_CHAIN) {
+        if (depth > MAX_DELTA_CHAIN) {
             throw new IOException(index + " has differences to differences without end");
         }
         objects.seek(at);
@@ -120,7 +120,7 @@ final class Pack implements AutoCloseable {
             head = objects.readUnsignedByte();
             size |= (head & 0x7fL) << shift;
         }
-        if (size > GitObjects.BIGGEST || type != COMMIT && type != BY_OFFSET && type != BY_ID) {
+        if (size > GitObjects.MAX_OBJECT_BYTES || type != COMMIT && type != BY_OFFSET && type != BY_ID) {
             throw new IOException("an object of kind " + type + " and " + size + " bytes is no commit");
         }
         if (type == COMMIT) {
@@ -158,8 +158,8 @@ final class Pack implements AutoCloseable {
         Inflater inflater = new Inflater();
         try {
             ByteArrayOutputStream out = new ByteArrayOutputStream(size);
-            byte[] packed = new byte[PIECE];
-            byte[] plain = new byte[PIECE];
+            byte[] packed = new byte[BUFFER_SIZE];
+            byte[] plain = new byte[BUFFER_SIZE];
             while (!inflater.finished()) {
                 if (inflater.needsInput()) {
                     int read = objects.read(packed);

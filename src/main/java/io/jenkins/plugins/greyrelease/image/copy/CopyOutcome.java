@@ -19,8 +19,8 @@ public sealed interface CopyOutcome<R> {
     /** The copy failed. */
     record Failed<R>(Link link, Throwable failure) implements CopyOutcome<R> {
         /** The reason for the failure, in one sentence. */
-        public String why() {
-            return Causes.words(failure);
+        public String reason() {
+            return Causes.describe(failure);
         }
     }
 
@@ -29,5 +29,5 @@ public sealed interface CopyOutcome<R> {
      *
      * @param because the name of the upstream registry that failed to get the image
      */
-    record NotTried<R>(Link link, String because) implements CopyOutcome<R> {}
+    record NotTried<R>(Link link, String failedUpstream) implements CopyOutcome<R> {}
 }

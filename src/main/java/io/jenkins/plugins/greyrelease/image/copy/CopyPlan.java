@@ -54,7 +54,7 @@ public record CopyPlan(String source, List<Link> links) {
         wanted.forEach(each -> next.put(each, nextUp(each, source, wanted, upstreams)));
         // Registries whose upstreams form a cycle copy directly from the source.
         Map<String, String> from = new HashMap<>(next);
-        wanted.stream().filter(each -> inCircle(each, next)).forEach(each -> from.put(each, source));
+        wanted.stream().filter(each -> inCycle(each, next)).forEach(each -> from.put(each, source));
         List<Link> links = new ArrayList<>();
         wanted.forEach(each -> links.add(new Link(from.get(each), each, tier(each, source, from))));
         links.sort(Comparator.comparingInt(Link::tier));
@@ -63,8 +63,8 @@ public record CopyPlan(String source, List<Link> links) {
 
     /** The nearest upstream that is the source or a destination. */
     private static String nextUp(String to, String source, Set<String> wanted, Map<String, String> upstreams) {
-        Set<String> passed = new HashSet<>(Set.of(to));
-        for (String at = upstreams.get(to); at != null && passed.add(at); at = upstreams.get(at)) {
+        Set<String> visited = new HashSet<>(Set.of(to));
+        for (String at = upstreams.get(to); at != null && visited.add(at); at = upstreams.get(at)) {
             if (at.equals(source) || wanted.contains(at)) {
                 return at;
             }
@@ -72,10 +72,10 @@ public record CopyPlan(String source, List<Link> links) {
         return source;
     }
 
-    private static boolean inCircle(String start, Map<String, String> next) {
-        Set<String> passed = new HashSet<>();
+    private static boolean inCycle(String start, Map<String, String> next) {
+        Set<String> visited = new HashSet<>();
         String at = next.get(start);
-        while (at != null && !at.equals(start) && passed.add(at)) {
+        while (at != null && !at.equals(start) && visited.add(at)) {
             at = next.get(at);
         }
         return start.equals(at);

@@ -39,7 +39,7 @@ public final class CopyPlanRunner<R> {
         for (Link link : plan.links()) {
             CompletableFuture<CopyOutcome<R>> before = byName.get(link.from());
             CompletableFuture<CopyOutcome<R>> outcome =
-                    before == null ? done(link) : before.thenCompose(first -> after(first, link));
+                    before == null ? runLink(link) : before.thenCompose(first -> after(first, link));
             byName.put(link.to(), outcome);
             all.add(outcome);
         }
@@ -48,15 +48,15 @@ public final class CopyPlanRunner<R> {
 
     private CompletableFuture<CopyOutcome<R>> after(CopyOutcome<R> first, Link link) {
         if (first instanceof CopyOutcome.Done) {
-            return done(link);
+            return runLink(link);
         }
-        String because = first instanceof CopyOutcome.NotTried<R> notTried
-                ? notTried.because()
+        String failedUpstream = first instanceof CopyOutcome.NotTried<R> notTried
+                ? notTried.failedUpstream()
                 : first.link().to();
-        return CompletableFuture.completedFuture(new CopyOutcome.NotTried<>(link, because));
+        return CompletableFuture.completedFuture(new CopyOutcome.NotTried<>(link, failedUpstream));
     }
 
-    private CompletableFuture<CopyOutcome<R>> done(Link link) {
+    private CompletableFuture<CopyOutcome<R>> runLink(Link link) {
         return limiter.run(() -> work.apply(link))
                 .handle((result, failure) -> failure == null
                         ? new CopyOutcome.Done<>(link, result)

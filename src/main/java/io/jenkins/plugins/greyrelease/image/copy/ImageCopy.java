@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
  * @param blobsAtOnce the maximum number of concurrent uploads, at least 1
  */
 public record ImageCopy(Registry from, Registry to, Scheduler scheduler, int blobsAtOnce) {
-    private static final int LOOKS = 8;
+    private static final int MAX_PARALLEL_CHECKS = 8;
 
     /**
      * Copies an image.
@@ -77,7 +77,7 @@ public record ImageCopy(Registry from, Registry to, Scheduler scheduler, int blo
         private final List<String> tags;
         private final Set<String> mounts;
         private final Consumer<CopyProgress> listener;
-        private final Duration begun = scheduler.elapsed();
+        private final Duration startedAt = scheduler.elapsed();
         private final AtomicLong arrived = new AtomicLong();
         private final AtomicLong total = new AtomicLong();
 
@@ -92,30 +92,30 @@ public record ImageCopy(Registry from, Registry to, Scheduler scheduler, int blo
 
         CompletableFuture<CopyResult> run() {
             List<Descriptor> blobs = new ArrayList<>(tree.blobs());
-            return new Limiter(LOOKS)
+            return new Limiter(MAX_PARALLEL_CHECKS)
                     .all(blobs, blob -> to.has(repository, blob.digest()))
-                    .thenCompose(there -> bring(missing(blobs, there)))
+                    .thenCompose(present -> transfer(missing(blobs, present)))
                     .thenCompose(copied -> write().thenApply(written -> new CopyResult(
                             copied.bytes(),
                             copied.sent(),
                             copied.mounted(),
                             blobs.size() - copied.sent() - copied.mounted(),
                             written,
-                            scheduler.elapsed().minus(begun))));
+                            scheduler.elapsed().minus(startedAt))));
         }
 
-        private static List<Descriptor> missing(List<Descriptor> blobs, List<Boolean> there) {
+        private static List<Descriptor> missing(List<Descriptor> blobs, List<Boolean> present) {
             return IntStream.range(0, blobs.size())
-                    .filter(i -> !there.get(i))
+                    .filter(i -> !present.get(i))
                     .mapToObj(blobs::get)
                     .toList();
         }
 
-        private CompletableFuture<CopyResult> bring(List<Descriptor> missing) {
+        private CompletableFuture<CopyResult> transfer(List<Descriptor> missing) {
             total.set(missing.stream().mapToLong(Descriptor::size).sum());
             return new Limiter(blobsAtOnce).all(missing, this::bring).thenApply(mounted -> {
-                int free = (int) mounted.stream().filter(each -> each).count();
-                return new CopyResult(arrived.get(), missing.size() - free, free, 0, 0, Duration.ZERO);
+                int mountedCount = (int) mounted.stream().filter(each -> each).count();
+                return new CopyResult(arrived.get(), missing.size() - mountedCount, mountedCount, 0, 0, Duration.ZERO);
             });
         }
 
@@ -135,7 +135,7 @@ public record ImageCopy(Registry from, Registry to, Scheduler scheduler, int blo
         private void arrived(long bytes) {
             long all = arrived.addAndGet(bytes);
             listener.accept(
-                    new CopyProgress(all, total.get(), scheduler.elapsed().minus(begun)));
+                    new CopyProgress(all, total.get(), scheduler.elapsed().minus(startedAt)));
         }
 
         /** Writes the manifests sequentially, because everything that a manifest refers to must already exist. */
@@ -153,13 +153,13 @@ public record ImageCopy(Registry from, Registry to, Scheduler scheduler, int blo
 
         private CompletableFuture<Integer> write(String reference, Manifest manifest, int count) {
             return to.stored(repository, reference).thenCompose(found -> {
-                boolean there = found.map(Registry.Stored::digest)
+                boolean present = found.map(Registry.Stored::digest)
                                 .filter(manifest.digest()::equals)
                                 .isPresent()
                         // Always write a manifest that has a subject, because the write adds it to the subject's
                         // referrers.
                         && manifest.subject().isEmpty();
-                return there
+                return present
                         ? CompletableFuture.completedFuture(count)
                         : to.put(repository, reference, manifest).thenApply(done -> count + 1);
             });

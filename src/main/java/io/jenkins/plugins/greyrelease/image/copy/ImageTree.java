@@ -37,7 +37,7 @@ record ImageTree(List<Manifest> manifests) {
         Map<Digest, Descriptor> distinct = new LinkedHashMap<>();
         manifests.stream()
                 .flatMap(manifest -> manifest.blobs().stream())
-                .filter(blob -> !blob.elsewhere())
+                .filter(blob -> !blob.isForeign())
                 .forEach(blob -> distinct.putIfAbsent(blob.digest(), blob));
         return distinct.values();
     }
@@ -76,12 +76,12 @@ record ImageTree(List<Manifest> manifests) {
                 "read " + repository + "@" + root.digest(),
                 Reason.NOT_FOUND,
                 404,
-                "its image for " + shown(child) + " is missing (" + child.digest() + ")",
+                "its image for " + platformName(child) + " is missing (" + child.digest() + ")",
                 "push the image again with all its platforms");
     }
 
     /** The human-readable platform of an index entry. */
-    static String shown(Descriptor child) {
+    static String platformName(Descriptor child) {
         return child.platform().map(Platform::toString).orElse("no named platform");
     }
 }

@@ -21,7 +21,7 @@ import java.util.concurrent.CompletableFuture;
  * @param missing a short description of each missing part; empty if the image is complete
  */
 public record ImageVerification(Digest digest, List<String> missing) {
-    private static final int LOOKS = 8;
+    private static final int MAX_PARALLEL_CHECKS = 8;
 
     public ImageVerification {
         missing = List.copyOf(missing);
@@ -43,18 +43,18 @@ public record ImageVerification(Digest digest, List<String> missing) {
      */
     public static CompletableFuture<ImageVerification> of(
             Registry registry, Registry source, String repository, Digest digest) {
-        return new Looking(registry, source, repository, new Limiter(LOOKS))
-                .look(digest, "the image")
+        return new Looking(registry, source, repository, new Limiter(MAX_PARALLEL_CHECKS))
+                .findMissing(digest, "the image")
                 .thenApply(missing -> new ImageVerification(digest, missing));
     }
 
     /** One verification of all parts of an image. */
     private record Looking(Registry registry, Registry source, String repository, Limiter limiter) {
 
-        CompletableFuture<List<String>> look(Digest digest, String what) {
+        CompletableFuture<List<String>> findMissing(Digest digest, String description) {
             return limiter.run(() -> manifest(digest))
                     .thenCompose(read -> read.isEmpty()
-                            ? CompletableFuture.completedFuture(List.of(what + " (" + digest + ")"))
+                            ? CompletableFuture.completedFuture(List.of(description + " (" + digest + ")"))
                             : parts(read.get()));
         }
 
@@ -62,17 +62,17 @@ public record ImageVerification(Digest digest, List<String> missing) {
             return registry.manifest(repository, digest.toString())
                     .thenApply(Optional::of)
                     .exceptionallyCompose(failure -> {
-                        HttpFailure refused = HttpFailure.in(failure).orElse(null);
-                        if (refused != null && refused.reason() == Reason.NOT_FOUND) {
+                        HttpFailure httpFailure = HttpFailure.in(failure).orElse(null);
+                        if (httpFailure != null && httpFailure.reason() == Reason.NOT_FOUND) {
                             return CompletableFuture.completedFuture(Optional.empty());
                         }
-                        return refused != null && refused.barred()
-                                ? elsewhere(digest)
+                        return httpFailure != null && httpFailure.barred()
+                                ? fromSource(digest)
                                 : CompletableFuture.failedFuture(failure);
                     });
         }
 
-        private CompletableFuture<Optional<Manifest>> elsewhere(Digest digest) {
+        private CompletableFuture<Optional<Manifest>> fromSource(Digest digest) {
             return registry.stored(repository, digest.toString())
                     .thenCompose(found -> found.isEmpty()
                             ? CompletableFuture.completedFuture(Optional.empty())
@@ -82,12 +82,12 @@ public record ImageVerification(Digest digest, List<String> missing) {
         private CompletableFuture<List<String>> parts(Manifest manifest) {
             List<CompletableFuture<List<String>>> all = new ArrayList<>();
             for (Descriptor child : manifest.manifests()) {
-                all.add(look(child.digest(), "its image for " + ImageTree.shown(child)));
+                all.add(findMissing(child.digest(), "its image for " + ImageTree.platformName(child)));
             }
             for (Descriptor blob : manifest.blobs()) {
-                if (!blob.elsewhere()) {
+                if (!blob.isForeign()) {
                     all.add(limiter.run(() -> registry.has(repository, blob.digest()))
-                            .thenApply(there -> there ? List.of() : List.of("blob " + blob.digest())));
+                            .thenApply(exists -> exists ? List.of() : List.of("blob " + blob.digest())));
                 }
             }
             return Futures.all(all)

@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
  */
 public record SignatureSearch(Registry registry, String repository, Digest image) {
     /** A signature with its certificates has a few KB; only attestations are larger. */
-    private static final long LONGEST = 4 << 20;
+    private static final long MAX_SIGNATURE_BYTES = 4 << 20;
 
     /** @return fails with {@link io.jenkins.plugins.greyrelease.http.HttpFailure} if a request fails */
     public static CompletableFuture<Boolean> of(Registry registry, String repository, Digest image) {
@@ -30,7 +30,7 @@ public record SignatureSearch(Registry registry, String repository, Digest image
     }
 
     private CompletableFuture<Boolean> signs(Descriptor layer) {
-        if (!SignedImage.known(layer.mediaType()) || layer.size() > LONGEST) {
+        if (!SignedImage.known(layer.mediaType()) || layer.size() > MAX_SIGNATURE_BYTES) {
             return CompletableFuture.completedFuture(false);
         }
         return read(layer).thenApply(bytes -> SignedImage.is(image, layer.mediaType(), bytes));

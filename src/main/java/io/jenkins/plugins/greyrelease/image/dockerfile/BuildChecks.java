@@ -24,16 +24,16 @@ final class BuildChecks {
         return RightsReview.missing(cluster, Role.IMAGE_BUILDS.rights(), namespace)
                 .thenCompose(lacks -> {
                     List<String> problems = new ArrayList<>(
-                            lacks.stream().map(Right.Lack::words).toList());
+                            lacks.stream().map(Right.Lack::describe).toList());
                     boolean seesQuotas =
                             lacks.stream().noneMatch(lack -> lack.right().kind().equals(Kind.RESOURCE_QUOTA));
-                    CompletableFuture<List<String>> room = seesQuotas
+                    CompletableFuture<List<String>> shortfalls = seesQuotas
                             ? cluster.list(Kind.RESOURCE_QUOTA, namespace, Selector.EVERYTHING)
                                     .thenApply(quotas -> QuotaRoom.shortfalls(quotas.items(), template, 1).stream()
-                                            .map(shortfall -> shortfall.says("a build") + "s")
+                                            .map(shortfall -> shortfall.describe("a build") + "s")
                                             .toList())
                             : CompletableFuture.completedFuture(List.of());
-                    return room.thenAccept(lacking -> {
+                    return shortfalls.thenAccept(lacking -> {
                         problems.addAll(lacking);
                         if (!problems.isEmpty()) {
                             throw new BuildFailure("nothing can be built in namespace " + namespace + " of cluster "

@@ -14,4 +14,4 @@ import io.jenkins.plugins.greyrelease.runtime.Scheduler;
  * @param run the id of the run that owns the build; unchanged after a restart
  */
 public record BuildCluster(
-        FleetMember member, BuildsSpec where, Registries registries, Scheduler scheduler, Ids ids, String run) {}
+        FleetMember member, BuildsSpec spec, Registries registries, Scheduler scheduler, Ids ids, String run) {}

@@ -23,23 +23,23 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * <p>Thread-safe; nothing blocks.
  */
 final class BuildJob {
-    private static final Duration PAUSE = Duration.ofSeconds(2);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
     /** After a container has ended, the rest of its log is available at once unless its node has a problem. */
-    private static final Duration REST_OF_LOG = Duration.ofSeconds(20);
+    private static final Duration LOG_DRAIN_TIMEOUT = Duration.ofSeconds(20);
 
     /**
      * How long an image pull may keep failing with the same message. Registry restarts and rate limits are temporary.
      */
-    private static final Duration SOME_TIME = Duration.ofMinutes(3);
+    private static final Duration PULL_FAILURE_TIMEOUT = Duration.ofMinutes(3);
 
     /**
      * Extra wait after the Job's own deadline. If no event has arrived by then, the connection to the cluster is
      * considered lost.
      */
-    private static final Duration UNHEARD = Duration.ofMinutes(10);
+    private static final Duration DEADLINE_GRACE = Duration.ofMinutes(10);
 
     private final BuildCluster buildCluster;
-    private final BuildContext bench;
+    private final BuildContext context;
     private final BuildOrder order;
     private final String name;
     private final JobMaker maker;
@@ -47,29 +47,29 @@ final class BuildJob {
     private final JobWatch watch;
     private final CompletableFuture<String> end = new CompletableFuture<>();
     private final AtomicBoolean ending = new AtomicBoolean();
-    private volatile String doing = "asks for the Job";
-    private volatile String told = "";
-    private volatile boolean there;
-    private Scheduler.Timer impatient = () -> {};
-    private Scheduler.Timer unheard = () -> {};
+    private volatile String activity = "asks for the Job";
+    private volatile String lastMessage = "";
+    private volatile boolean jobExists;
+    private Scheduler.Timer startTimer = () -> {};
+    private Scheduler.Timer deadlineTimer = () -> {};
 
-    BuildJob(BuildCluster buildCluster, BuildContext bench, BuildOrder order) {
+    BuildJob(BuildCluster buildCluster, BuildContext context, BuildOrder order) {
         this.buildCluster = buildCluster;
-        this.bench = bench;
+        this.context = context;
         this.order = order;
         this.name = order.name();
         this.maker = new JobMaker(buildCluster, order, () -> !ending.get());
         this.log = new LogFollower(
-                buildCluster.member().cluster(), buildCluster.scheduler(), order.redaction(), bench.log());
+                buildCluster.member().cluster(), buildCluster.scheduler(), order.redaction(), context.log());
         this.watch = new JobWatch(buildCluster, name, new Looking());
     }
 
     String status() {
-        return doing;
+        return activity;
     }
 
     /** Names the Job for messages, such as {@code job/grey-build-… in image-builds of cluster build-a}. */
-    String place() {
+    String describe() {
         return Kind.JOB.named(name) + " in " + namespace() + " of cluster "
                 + buildCluster.member().name();
     }
@@ -80,14 +80,14 @@ final class BuildJob {
      * @return the container's termination message, which is the image's digest; fails with a {@link BuildFailure}
      */
     CompletableFuture<String> run() {
-        bench.halt()
-                .onStop(() -> fail("stopped by " + bench.halt().by().orElse("somebody") + "; " + place()
+        context.cancellation()
+                .onStop(() -> fail("stopped by " + context.cancellation().by().orElse("somebody") + "; " + describe()
                         + " is deleted, and no tag was set"));
-        begin();
+        start();
         return end;
     }
 
-    private void begin() {
+    private void start() {
         if (ending.get()) {
             return;
         }
@@ -98,12 +98,12 @@ final class BuildJob {
                 create();
             } else if (found.get().getMetadata().getDeletionTimestamp() != null) {
                 // The Job of an earlier attempt is being deleted; wait until it is gone.
-                buildCluster.scheduler().after(PAUSE, this::begin);
+                buildCluster.scheduler().after(RETRY_INTERVAL, this::start);
             } else {
-                bench.log()
-                        .accept("goes on with " + place() + ", which is there already; its log is shown from its"
+                context.log()
+                        .accept("goes on with " + describe() + ", which is there already; its log is shown from its"
                                 + " beginning");
-                furnish(found.get());
+                provision(found.get());
             }
         });
     }
@@ -112,7 +112,7 @@ final class BuildJob {
         maker.sweep().whenComplete((swept, failure) -> {
             // Ignore a failure here, because the checks report missing permissions.
             if (failure == null && swept > 0) {
-                bench.log()
+                context.log()
                         .accept("deleted what was left behind of " + swept
                                 + " builds that were begun more than a day ago");
             }
@@ -121,38 +121,39 @@ final class BuildJob {
     }
 
     private void createNow() {
-        doing = "looks whether " + buildCluster.member().name() + " can build";
+        activity = "looks whether " + buildCluster.member().name() + " can build";
         maker.create().whenComplete((job, failure) -> {
             if (failure != null) {
                 fail(failure);
             } else {
-                bench.log()
-                        .accept("builds with " + place() + " (" + order.where().image() + ")");
-                furnish(job);
+                context.log()
+                        .accept("builds with " + describe() + " ("
+                                + order.spec().image() + ")");
+                provision(job);
             }
         });
     }
 
-    private void furnish(Job job) {
-        there = true;
+    private void provision(Job job) {
+        jobExists = true;
         if (ending.get()) {
             // The build was stopped while the request was in flight.
             maker.delete();
             return;
         }
-        doing = "sends the files of the build to " + place();
-        maker.furnish(job).whenComplete((done, failure) -> {
+        activity = "sends the files of the build to " + describe();
+        maker.provision(job).whenComplete((done, failure) -> {
             if (failure != null) {
                 fail(failure);
             } else if (!ending.get()) {
-                doing = "waits for " + place() + " to begin";
-                unheard = buildCluster
+                activity = "waits for " + describe() + " to begin";
+                deadlineTimer = buildCluster
                         .scheduler()
                         .after(
-                                order.where().timeout().plus(UNHEARD),
-                                () -> fail(
-                                        place() + " has not been heard of for longer than its 'timeout'; look whether"
-                                                + " the cluster answers"));
+                                order.spec().timeout().plus(DEADLINE_GRACE),
+                                () -> fail(describe()
+                                        + " has not been heard of for longer than its 'timeout'; look whether"
+                                        + " the cluster answers"));
                 watch.open(job);
             }
         });
@@ -161,67 +162,69 @@ final class BuildJob {
     /** Handles the Job's state changes. */
     private final class Looking implements JobWatch.Listener {
         @Override
-        public void stands(JobState state) {
+        public void onState(JobState state) {
             if (ending.get()) {
                 return;
             }
             if (state instanceof Waits waits) {
-                waits(waits);
+                onWaiting(waits);
             } else if (state instanceof Runs runs) {
-                say("");
-                impatient.cancel();
-                doing = "builds in " + place();
-                log.begin(namespace(), runs.pod());
+                logIfChanged("");
+                startTimer.cancel();
+                activity = "builds in " + describe();
+                log.start(namespace(), runs.pod());
             } else if (state instanceof Succeeded succeeded) {
-                read(succeeded.pod(), () -> succeed(succeeded.message()));
+                drainLog(succeeded.pod(), () -> succeed(succeeded.message()));
             } else if (state instanceof Failed failed) {
-                read(failed.pod(), () -> fail(place() + " failed: " + failed.why() + lastLines()));
+                drainLog(failed.pod(), () -> fail(describe() + " failed: " + failed.why() + lastLines()));
             }
         }
 
         @Override
-        public void gone() {
-            fail("somebody deleted " + place() + " while it was building; run it again");
+        public void onDeleted() {
+            fail("somebody deleted " + describe() + " while it was building; run it again");
         }
 
         @Override
-        public void trouble(KubeException why) {
-            say("waits for cluster " + buildCluster.member().name() + ": " + why.getMessage());
+        public void onError(KubeException reason) {
+            logIfChanged("waits for cluster " + buildCluster.member().name() + ": " + reason.getMessage());
         }
     }
 
-    private void waits(Waits waits) {
-        boolean news = say(waits.why().isEmpty() ? "" : "the build waits: " + waits.why());
+    private void onWaiting(Waits waits) {
+        boolean news = logIfChanged(waits.reason().isEmpty() ? "" : "the build waits: " + waits.reason());
         if (waits.hope() == Hope.NO) {
-            fail(place() + " cannot begin: " + waits.why());
+            fail(describe() + " cannot begin: " + waits.reason());
         } else if (news) {
-            impatient.cancel();
-            impatient = waits.hope() == Hope.BRIEFLY
-                    ? buildCluster.scheduler().after(SOME_TIME, () -> fail(place() + " cannot begin: " + waits.why()))
+            startTimer.cancel();
+            startTimer = waits.hope() == Hope.BRIEFLY
+                    ? buildCluster
+                            .scheduler()
+                            .after(PULL_FAILURE_TIMEOUT, () -> fail(describe() + " cannot begin: " + waits.reason()))
                     : () -> {};
         }
     }
 
     /** Logs a message unless it repeats the previous message, and returns whether it differs. */
-    private boolean say(String news) {
-        if (news.equals(told)) {
+    private boolean logIfChanged(String news) {
+        if (news.equals(lastMessage)) {
             return false;
         }
-        told = news;
+        lastMessage = news;
         if (!news.isEmpty()) {
-            bench.log().accept(news);
-            doing = news;
+            context.log().accept(news);
+            activity = news;
         }
         return true;
     }
 
     /** Reads the log to its end, with a timeout. */
-    private void read(String pod, Runnable then) {
+    private void drainLog(String pod, Runnable then) {
         if (!ending.compareAndSet(false, true)) {
             return;
         }
         if (!pod.isEmpty()) {
-            log.begin(namespace(), pod);
+            log.start(namespace(), pod);
         }
         AtomicBoolean done = new AtomicBoolean();
         Runnable once = () -> {
@@ -229,7 +232,7 @@ final class BuildJob {
                 then.run();
             }
         };
-        Scheduler.Timer limit = buildCluster.scheduler().after(REST_OF_LOG, once);
+        Scheduler.Timer limit = buildCluster.scheduler().after(LOG_DRAIN_TIMEOUT, once);
         log.end().whenComplete((read, failure) -> {
             limit.cancel();
             buildCluster.scheduler().execute(once);
@@ -241,30 +244,30 @@ final class BuildJob {
     }
 
     private void succeed(String message) {
-        leave();
+        stopWatching();
         end.complete(message);
     }
 
     private void fail(Throwable failure) {
         Throwable cause = Causes.of(failure);
-        fail(cause instanceof BuildFailure ? cause.getMessage() : place() + ": " + cause.getMessage());
+        fail(cause instanceof BuildFailure ? cause.getMessage() : describe() + ": " + cause.getMessage());
     }
 
-    private void fail(String why) {
+    private void fail(String reason) {
         if (end.isDone()) {
             return;
         }
         ending.set(true);
-        leave();
+        stopWatching();
         delete().whenComplete((done, failure) -> end.completeExceptionally(new BuildFailure(
-                failure == null || !there
-                        ? why
-                        : why + "\n(" + place() + " is left behind: " + failure.getMessage() + ")")));
+                failure == null || !jobExists
+                        ? reason
+                        : reason + "\n(" + describe() + " is left behind: " + failure.getMessage() + ")")));
     }
 
-    private void leave() {
-        impatient.cancel();
-        unheard.cancel();
+    private void stopWatching() {
+        startTimer.cancel();
+        deadlineTimer.cancel();
         log.close();
         watch.close();
     }
@@ -275,6 +278,6 @@ final class BuildJob {
     }
 
     private String namespace() {
-        return order.where().namespace();
+        return order.spec().namespace();
     }
 }

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  */
 record BuildOrder(
         String run,
-        BuildsSpec where,
+        BuildsSpec spec,
         Dockerfile dockerfile,
         byte[] context,
         ImageRef target,
@@ -38,7 +38,7 @@ record BuildOrder(
         Instant created,
         SortedMap<String, ImageRef> pins,
         List<Door> doors) {
-    private static final int ID = 20;
+    private static final int HASH_LENGTH = 20;
 
     /**
      * The builder's connection settings for a registry.
@@ -68,22 +68,22 @@ record BuildOrder(
     /** The name of the Job: a hash of the inputs, excluding the registry credentials. */
     String name() {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
-        Map<String, String> told = new TreeMap<>(labels);
-        pins.forEach((name, image) -> told.put("pin " + name, image.toString()));
+        Map<String, String> metadata = new TreeMap<>(labels);
+        pins.forEach((name, image) -> metadata.put("pin " + name, image.toString()));
         List<String> parts = List.of(
                 run,
-                where.image(),
-                where.platform(),
+                spec.image(),
+                spec.platform(),
                 dockerfile.text(),
                 Digest.sha256(context).toString(),
                 target.toString(),
-                told.toString(),
+                metadata.toString(),
                 created.toString());
         for (String part : parts) {
             byte[] bytes = part.getBytes(StandardCharsets.UTF_8);
             all.writeBytes((bytes.length + ":").getBytes(StandardCharsets.UTF_8));
             all.writeBytes(bytes);
         }
-        return "grey-build-" + Digest.sha256(all.toByteArray()).hex().substring(0, ID);
+        return "grey-build-" + Digest.sha256(all.toByteArray()).hex().substring(0, HASH_LENGTH);
     }
 }

@@ -42,7 +42,7 @@ public final class DockerBuild {
     private final ImageDestination destination;
     private final Request request;
     private final ImageRef target;
-    private volatile String doing = "reads the images it stands on";
+    private volatile String activity = "reads the images it stands on";
     private volatile BuildJob job;
 
     /**
@@ -63,8 +63,8 @@ public final class DockerBuild {
             SourceOrigin origin,
             List<String> allow) {}
 
-    public DockerBuild(BuildContext bench, BuildCluster buildCluster, ImageDestination destination, Request request) {
-        this.bench = bench;
+    public DockerBuild(BuildContext context, BuildCluster buildCluster, ImageDestination destination, Request request) {
+        this.bench = context;
         this.buildCluster = buildCluster;
         this.destination = destination;
         this.request = request;
@@ -74,7 +74,7 @@ public final class DockerBuild {
     /** A human-readable description of the current activity. */
     public String status() {
         BuildJob running = job;
-        return running == null ? doing : running.status();
+        return running == null ? activity : running.status();
     }
 
     /**
@@ -85,9 +85,9 @@ public final class DockerBuild {
      */
     public CompletableFuture<BuiltImage> build() {
         request.dockerfile().remarks().forEach(bench.log());
-        Platform platform = Platform.of(buildCluster.where().platform());
+        Platform platform = Platform.of(buildCluster.spec().platform());
         return base(platform).thenCompose(base -> pins().thenCompose(pins -> context()
-                .thenCompose(context -> doors().thenCompose(doors -> run(base, pins, context, doors)))
+                .thenCompose(context -> registryAccess().thenCompose(doors -> run(base, pins, context, doors)))
                 .thenApply(manifest -> new BuiltImage(
                         target.at(manifest.digest()), base.name(), List.of(platform), size(manifest), 0))));
     }
@@ -108,19 +108,22 @@ public final class DockerBuild {
 
     private CompletableFuture<Void> pin(ImageRef image, Map<String, ImageRef> pins) {
         ImageLocation place = bench.of(image);
-        ImageRef there = place.image();
-        return place.registry().resolve(there.repository(), there.reference()).thenAccept(found -> {
-            Digest digest = found.orElseThrow(() -> new BuildFailure("the image " + image
-                            + ", which the Dockerfile names, is not there: registry "
-                            + place.registry().name() + " knows no '" + there.reference() + "' of "
-                            + there.repository() + "; build or push it first, or name another"))
-                    .digest();
-            if (image.digest().isEmpty()) {
-                pins.put(
-                        familiar(image),
-                        new ImageRef(image.registry(), image.repository(), Optional.empty(), Optional.of(digest)));
-            }
-        });
+        ImageRef reference = place.image();
+        return place.registry()
+                .resolve(reference.repository(), reference.reference())
+                .thenAccept(found -> {
+                    Digest digest = found.orElseThrow(() -> new BuildFailure("the image " + image
+                                    + ", which the Dockerfile names, is not there: registry "
+                                    + place.registry().name() + " knows no '" + reference.reference() + "' of "
+                                    + reference.repository() + "; build or push it first, or name another"))
+                            .digest();
+                    if (image.digest().isEmpty()) {
+                        pins.put(
+                                familiar(image),
+                                new ImageRef(
+                                        image.registry(), image.repository(), Optional.empty(), Optional.of(digest)));
+                    }
+                });
     }
 
     /** The short name under which BuildKit looks an image up: {@code docker.io/library/php:latest} is {@code php}. */
@@ -138,7 +141,7 @@ public final class DockerBuild {
     }
 
     private CompletableFuture<byte[]> context() {
-        doing = "packs the files of " + request.folder();
+        activity = "packs the files of " + request.folder();
         LayerOrder order = new LayerOrder(
                 request.folder(),
                 List.of(new LayerOrder.Part("context", LayerOrder.Kind.CONTEXT, "", "/", LayerOrder.Mode.AS_THEY_ARE)),
@@ -148,10 +151,11 @@ public final class DockerBuild {
                 throw new BuildFailure(request.folder() + ": its .dockerignore leaves out every file");
             }
             var packed = layers.made().layers().get(0);
-            if (packed.size() > JobObjects.MOST) {
+            if (packed.size() > JobObjects.MAX_CONTEXT_BYTES) {
                 throw new BuildFailure(request.folder() + ": its files have " + SizeText.of(packed.size())
-                        + " packed, which is " + SizeText.of(packed.size() - JobObjects.MOST) + " more than the "
-                        + SizeText.of(JobObjects.MOST)
+                        + " packed, which is " + SizeText.of(packed.size() - JobObjects.MAX_CONTEXT_BYTES)
+                        + " more than the "
+                        + SizeText.of(JobObjects.MAX_CONTEXT_BYTES)
                         + " that can be sent to a Job: leave out in a .dockerignore what the Dockerfile does"
                         + " not copy, or have it fetched by a RUN, or copied from an image (COPY --from)");
             }
@@ -165,19 +169,19 @@ public final class DockerBuild {
     }
 
     /** Called just before the Job is created, so that the tokens are fresh. */
-    private CompletableFuture<List<BuildOrder.Door>> doors() {
+    private CompletableFuture<List<BuildOrder.Door>> registryAccess() {
         return new RegistryAccess(buildCluster, bench.log())
                 .to(target, request.dockerfile().images().values());
     }
 
     private CompletableFuture<Manifest> run(
             BaseImage base, SortedMap<String, ImageRef> pins, byte[] context, List<BuildOrder.Door> doors) {
-        bench.halt().check();
+        bench.cancellation().check();
         SortedMap<String, String> labels = request.origin().labels(base, request.tag());
         labels.put(ImageLabels.TYPE, request.type());
         BuildOrder order = new BuildOrder(
                 buildCluster.run(),
-                buildCluster.where(),
+                buildCluster.spec(),
                 request.dockerfile(),
                 context,
                 target,
@@ -185,22 +189,23 @@ public final class DockerBuild {
                 request.origin().created(),
                 pins,
                 doors);
-        BuildJob begun = new BuildJob(buildCluster, bench, order);
-        job = begun;
-        return begun.run().thenCompose(message -> CompletableFuture.completedFuture(message)
-                .thenCompose(said -> proven(begun.place(), said, labels))
+        BuildJob buildJob = new BuildJob(buildCluster, bench, order);
+        job = buildJob;
+        return buildJob.run().thenCompose(message -> CompletableFuture.completedFuture(message)
+                .thenCompose(digest -> verify(buildJob.describe(), digest, labels))
                 .thenCompose(manifest -> new VersionTags(bench, destination.registry(), target.repository())
                         .set(VersionTags.Tag.ofBase(request.tag(), request.release()), manifest)
                         .thenApply(done -> manifest))
-                .handle((manifest, failure) -> cleared(begun, manifest, failure))
+                .handle((manifest, failure) -> cleanUp(buildJob, manifest, failure))
                 .thenCompose(end -> end));
     }
 
     /** Deletes a Job that has succeeded. A failed Job was already deleted. */
-    private CompletableFuture<Manifest> cleared(BuildJob begun, Manifest manifest, Throwable failure) {
-        return begun.delete().handle((deleted, left) -> {
-            if (left != null) {
-                bench.log().accept(begun.place() + " is left behind for an hour: " + Causes.words(left));
+    private CompletableFuture<Manifest> cleanUp(BuildJob buildJob, Manifest manifest, Throwable failure) {
+        return buildJob.delete().handle((deleted, deleteFailure) -> {
+            if (deleteFailure != null) {
+                bench.log()
+                        .accept(buildJob.describe() + " is left behind for an hour: " + Causes.describe(deleteFailure));
             }
             if (failure != null) {
                 throw new CompletionException(Causes.of(failure));
@@ -216,7 +221,7 @@ public final class DockerBuild {
      * Does not trust the digest that the container reports: the registry must have that image, and its labels must
      * match this build.
      */
-    private CompletableFuture<Manifest> proven(String place, String message, SortedMap<String, String> labels) {
+    private CompletableFuture<Manifest> verify(String place, String message, SortedMap<String, String> labels) {
         if (!Digest.is(message)) {
             throw new BuildFailure(place + " ended well and named no image"
                     + (message.isEmpty() ? "" : " but '" + message + "'") + "; is its image BuildKit's, rootless?");
@@ -232,10 +237,11 @@ public final class DockerBuild {
             return destination.registry().manifest(repository, message).thenCompose(manifest -> config(manifest)
                     .thenApply(config -> {
                         labels.forEach((key, value) -> {
-                            String has = config.at("/config/Labels").path(key).asText("");
-                            if (!has.equals(value)) {
+                            String actual =
+                                    config.at("/config/Labels").path(key).asText("");
+                            if (!actual.equals(value)) {
                                 throw new BuildFailure(place + " says that it pushed " + message
-                                        + ", and that is another" + " image: its label " + key + " is '" + has
+                                        + ", and that is another" + " image: its label " + key + " is '" + actual
                                         + "', not '" + value + "'");
                             }
                         });

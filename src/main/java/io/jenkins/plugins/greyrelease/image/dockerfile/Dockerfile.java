@@ -71,7 +71,7 @@ public record Dockerfile(String text, Map<String, ImageRef> images, Optional<Ima
                 switch (each.keyword) {
                     case "ARG" -> argument(each);
                     case "FROM" -> from(each);
-                    case "COPY", "ADD", "RUN" -> borrowed(each);
+                    case "COPY", "ADD", "RUN" -> fromFlags(each);
                     default -> {
                         // Other instructions do not refer to images.
                     }
@@ -165,17 +165,17 @@ public record Dockerfile(String text, Map<String, ImageRef> images, Optional<Ima
             List<String> words = new ArrayList<>(List.of(each.rest.split("\\s+")));
             words.removeIf(word -> word.startsWith("--"));
             String named = words.isEmpty() ? "" : resolved(unquoted(words.get(0)));
-            Optional<ImageRef> below = named.equals(SCRATCH)
+            Optional<ImageRef> stageBase = named.equals(SCRATCH)
                     ? Optional.empty()
                     : stages.containsKey(stage(named)) ? stages.get(stage(named)) : image(each, named);
-            stages.put(String.valueOf(count++), below);
+            stages.put(String.valueOf(count++), stageBase);
             if (words.size() == 3 && words.get(1).equalsIgnoreCase("AS")) {
-                stages.put(stage(words.get(2)), below);
+                stages.put(stage(words.get(2)), stageBase);
             }
-            base = below;
+            base = stageBase;
         }
 
-        private void borrowed(Instruction each) {
+        private void fromFlags(Instruction each) {
             Matcher flag = FROM_FLAG.matcher(each.rest);
             while (flag.find()) {
                 String named = flag.group(1) == null ? flag.group(2) : flag.group(1);

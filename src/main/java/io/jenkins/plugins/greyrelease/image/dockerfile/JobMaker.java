@@ -22,43 +22,43 @@ import java.util.function.BooleanSupplier;
  * was created by this build, before a restart or a lost response.
  */
 final class JobMaker {
-    private static final Duration LEFT_BEHIND = Duration.ofDays(1);
+    private static final Duration ORPHAN_AGE = Duration.ofDays(1);
 
-    private static final Duration PAUSE = Duration.ofSeconds(3);
-    private static final int TRIES = 40;
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(3);
+    private static final int MAX_ATTEMPTS = 40;
 
     private final BuildCluster buildCluster;
     private final BuildOrder order;
     private final Cluster cluster;
-    private final Retry patience;
+    private final Retry retry;
     private final String namespace;
     private final String name;
 
-    /** @param goesOn whether the build is still active; retries stop when it is not */
-    JobMaker(BuildCluster buildCluster, BuildOrder order, BooleanSupplier goesOn) {
+    /** @param isActive whether the build is still active; retries stop when it is not */
+    JobMaker(BuildCluster buildCluster, BuildOrder order, BooleanSupplier isActive) {
         this.buildCluster = buildCluster;
         this.order = order;
         this.cluster = buildCluster.member().cluster();
-        this.patience = retry(goesOn);
-        this.namespace = order.where().namespace();
+        this.retry = retry(isActive);
+        this.namespace = order.spec().namespace();
         this.name = order.name();
     }
 
     /** The retry policy for idempotent calls. */
-    private Retry retry(BooleanSupplier goesOn) {
+    private Retry retry(BooleanSupplier isActive) {
         return new Retry(
                 buildCluster.scheduler(),
-                TRIES,
-                PAUSE,
+                MAX_ATTEMPTS,
+                RETRY_INTERVAL,
                 failure -> failure instanceof KubeException kube
                         && kube.passing()
                         && kube.reason() != Reason.CONFLICT
-                        && goesOn.getAsBoolean());
+                        && isActive.getAsBoolean());
     }
 
     /** The Job, if it exists. */
     CompletableFuture<Optional<Job>> find() {
-        return patience.call(() -> ignoring(Reason.NOT_FOUND, cluster.get(Kind.JOB, namespace, name))
+        return retry.call(() -> ignoring(Reason.NOT_FOUND, cluster.get(Kind.JOB, namespace, name))
                 .thenApply(Optional::ofNullable));
     }
 
@@ -69,7 +69,7 @@ final class JobMaker {
      * @return the number of deleted Jobs
      */
     CompletableFuture<Integer> sweep() {
-        String yesterday = buildCluster.scheduler().now().minus(LEFT_BEHIND).toString();
+        String yesterday = buildCluster.scheduler().now().minus(ORPHAN_AGE).toString();
         return cluster.list(Kind.JOB, namespace, Selector.of(JobManifest.COMMON))
                 .thenCompose(listing -> {
                     CompletableFuture<Integer> all = CompletableFuture.completedFuture(0);
@@ -94,21 +94,21 @@ final class JobMaker {
     /** Creates the Job, suspended, if the checks pass. */
     CompletableFuture<Job> create() {
         JobManifest manifest = new JobManifest(order);
-        return patience.call(() -> BuildChecks.check(buildCluster.member(), namespace, manifest.template()))
-                .thenCompose(good -> made(Kind.JOB, manifest.job()))
-                .thenCompose(done -> patience.call(() -> cluster.get(Kind.JOB, namespace, name)));
+        return retry.call(() -> BuildChecks.check(buildCluster.member(), namespace, manifest.template()))
+                .thenCompose(good -> createIfAbsent(Kind.JOB, manifest.job()))
+                .thenCompose(done -> retry.call(() -> cluster.get(Kind.JOB, namespace, name)));
     }
 
     /** Creates the Job's ConfigMaps and Secret, and then resumes the Job. */
-    CompletableFuture<Void> furnish(Job job) {
+    CompletableFuture<Void> provision(Job job) {
         if (!Boolean.TRUE.equals(job.getSpec().getSuspend())) {
             return CompletableFuture.completedFuture(null);
         }
         JobObjects objects = new JobObjects(order);
-        return Futures.inOrder(objects.context(job), piece -> made(Kind.CONFIG_MAP, piece))
-                .thenCompose(done -> made(Kind.CONFIG_MAP, objects.settings(job)))
-                .thenCompose(done -> made(Kind.SECRET, objects.secret(job)))
-                .thenCompose(done -> patience.call(() -> cluster.patch(
+        return Futures.inOrder(objects.context(job), piece -> createIfAbsent(Kind.CONFIG_MAP, piece))
+                .thenCompose(done -> createIfAbsent(Kind.CONFIG_MAP, objects.settings(job)))
+                .thenCompose(done -> createIfAbsent(Kind.SECRET, objects.secret(job)))
+                .thenCompose(done -> retry.call(() -> cluster.patch(
                         Kind.JOB,
                         namespace,
                         name,
@@ -125,8 +125,8 @@ final class JobMaker {
                         Reason.NOT_FOUND, cluster.delete(Kind.JOB, namespace, name, DeleteOptions.BACKGROUND)));
     }
 
-    private <T extends HasMetadata> CompletableFuture<Void> made(Kind<T> kind, T object) {
-        return patience.call(() -> ignoring(Reason.ALREADY_EXISTS, cluster.create(kind, object, WriteOptions.FOR_REAL))
+    private <T extends HasMetadata> CompletableFuture<Void> createIfAbsent(Kind<T> kind, T object) {
+        return retry.call(() -> ignoring(Reason.ALREADY_EXISTS, cluster.create(kind, object, WriteOptions.FOR_REAL))
                 .thenApply(done -> null));
     }
 

@@ -41,13 +41,13 @@ final class JobManifest {
             Map.of("app.kubernetes.io/managed-by", "grey-release", "app.kubernetes.io/component", "image-build");
 
     private static final String CONTEXT = "/grey/context";
-    private static final String LOGINS = "/grey/registries";
+    private static final String CREDENTIALS = "/grey/registries";
     private static final String WORK = "/grey/work";
     private static final String UNCONFINED = "Unconfined";
     /** Fixed in BuildKit's image. */
     private static final long USER = 1000;
 
-    private static final int AFTERWARDS_SECONDS = 3600;
+    private static final int TTL_SECONDS = 3600;
 
     /** Assembles the context, builds and pushes the image, and writes its digest to the termination log. */
     static final String SCRIPT = """
@@ -77,7 +77,7 @@ final class JobManifest {
     Job job() {
         return new JobBuilder()
                 .withNewMetadata()
-                .withNamespace(order.where().namespace())
+                .withNamespace(order.spec().namespace())
                 .withName(name)
                 .withLabels(labels(name))
                 .addToAnnotations(RUN, order.run())
@@ -86,8 +86,8 @@ final class JobManifest {
                 .withNewSpec()
                 .withSuspend(true)
                 .withBackoffLimit(0)
-                .withActiveDeadlineSeconds(order.where().timeout().toSeconds())
-                .withTtlSecondsAfterFinished(AFTERWARDS_SECONDS)
+                .withActiveDeadlineSeconds(order.spec().timeout().toSeconds())
+                .withTtlSecondsAfterFinished(TTL_SECONDS)
                 .withTemplate(template())
                 .endSpec()
                 .build();
@@ -105,7 +105,7 @@ final class JobManifest {
     }
 
     private PodSpec pod() {
-        String[] platform = order.where().platform().split("/");
+        String[] platform = order.spec().platform().split("/");
         return new PodSpecBuilder()
                 .withRestartPolicy("Never")
                 .withAutomountServiceAccountToken(false)
@@ -117,7 +117,7 @@ final class JobManifest {
                 .withRunAsGroup(USER)
                 .withFsGroup(USER)
                 .endSecurityContext()
-                .withImagePullSecrets(order.where().pullSecret().stream()
+                .withImagePullSecrets(order.spec().pullSecret().stream()
                         .map(LocalObjectReference::new)
                         .toList())
                 .withContainers(container())
@@ -127,18 +127,18 @@ final class JobManifest {
 
     private Container container() {
         Map<String, Quantity> resources = new TreeMap<>(Map.of(
-                "cpu", new Quantity(order.where().cpu()),
-                "memory", new Quantity(order.where().memory())));
+                "cpu", new Quantity(order.spec().cpu()),
+                "memory", new Quantity(order.spec().memory())));
         return new ContainerBuilder()
                 .withName(CONTAINER)
-                .withImage(order.where().image())
+                .withImage(order.spec().image())
                 .withCommand("/bin/sh", "-eu", "-c", SCRIPT, CONTAINER)
                 .withArgs(arguments())
                 .addToEnv(variable(
                         "BUILDKITD_FLAGS",
                         "--oci-worker-no-process-sandbox --config " + SETTINGS + "/" + JobObjects.BUILDER))
                 .addToEnv(variable("BUILDCTL_CONNECT_RETRIES_MAX", "60"))
-                .addToEnv(variable("DOCKER_CONFIG", LOGINS))
+                .addToEnv(variable("DOCKER_CONFIG", CREDENTIALS))
                 .addToEnv(variable(
                         "SOURCE_DATE_EPOCH", String.valueOf(order.created().getEpochSecond())))
                 .withNewResources()
@@ -166,7 +166,7 @@ final class JobManifest {
                 "--local=context=" + WORK + "/context",
                 "--local=dockerfile=" + SETTINGS,
                 "--opt=filename=" + JobObjects.DOCKERFILE,
-                "--opt=platform=" + order.where().platform(),
+                "--opt=platform=" + order.spec().platform(),
                 "--opt=build-arg:SOURCE_DATE_EPOCH=" + order.created().getEpochSecond()));
         order.pins().forEach((named, image) -> arguments.add("--opt=context:" + named + "=docker-image://" + image));
         order.labels().forEach((key, value) -> arguments.add("--opt=label:" + key + "=" + value));
@@ -195,7 +195,7 @@ final class JobManifest {
         return List.of(
                 mount("context", CONTEXT, true),
                 mount("settings", SETTINGS, true),
-                mount("registries", LOGINS, true),
+                mount("registries", CREDENTIALS, true),
                 mount("work", WORK, false),
                 // The volume that the image declares is mounted nosuid on some nodes.
                 mount("buildkit", "/home/user/.local/share/buildkit", false));

@@ -31,10 +31,10 @@ final class JobObjects {
     static final String BUILD = "grey-release/build";
 
     /** The maximum size of a compressed context. etcd stores all of it for the duration of the build. */
-    static final int MOST = JsonBytes.MOST;
+    static final int MAX_CONTEXT_BYTES = JsonBytes.MAX_BYTES;
 
     /** A ConfigMap holds 1 MiB, its other fields included. */
-    static final int PIECE = 900 * 1024;
+    static final int CHUNK_SIZE = 900 * 1024;
 
     static final String DOCKERFILE = "Dockerfile";
     static final String BUILDER = "buildkitd.toml";
@@ -61,15 +61,15 @@ final class JobObjects {
 
     /** The number of chunks of the context. */
     int pieces() {
-        return (order.context().length + PIECE - 1) / PIECE;
+        return (order.context().length + CHUNK_SIZE - 1) / CHUNK_SIZE;
     }
 
     /** The chunks of the context. Concatenated in key order, they form the {@code tar.gz}. */
     List<ConfigMap> context(Job owner) {
         List<ConfigMap> pieces = new ArrayList<>();
         for (int i = 0; i < pieces(); i++) {
-            byte[] piece =
-                    Arrays.copyOfRange(order.context(), i * PIECE, Math.min((i + 1) * PIECE, order.context().length));
+            byte[] piece = Arrays.copyOfRange(
+                    order.context(), i * CHUNK_SIZE, Math.min((i + 1) * CHUNK_SIZE, order.context().length));
             pieces.add(new ConfigMapBuilder()
                     .withMetadata(meta(contextName(i), owner))
                     .addToBinaryData(pieceKey(i), Base64.getEncoder().encodeToString(piece))
@@ -140,7 +140,7 @@ final class JobObjects {
 
     private ObjectMeta meta(String named, Job owner) {
         return new ObjectMetaBuilder()
-                .withNamespace(order.where().namespace())
+                .withNamespace(order.spec().namespace())
                 .withName(named)
                 .withLabels(JobManifest.labels(name))
                 .withOwnerReferences(new OwnerReferenceBuilder()

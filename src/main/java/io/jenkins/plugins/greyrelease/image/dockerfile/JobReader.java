@@ -27,11 +27,11 @@ import java.util.Set;
  *
  * @param where the requested build settings
  */
-record JobReader(BuildsSpec where) {
+record JobReader(BuildsSpec spec) {
     /** Waiting reasons that are permanent. A pull that fails for another reason may still succeed. */
-    private static final Set<String> HOPELESS = Set.of("InvalidImageName", "CreateContainerConfigError");
+    private static final Set<String> PERMANENT_REASONS = Set.of("InvalidImageName", "CreateContainerConfigError");
 
-    private static final Set<String> PULLS = Set.of("ErrImagePull", "ImagePullBackOff", "InvalidImageName");
+    private static final Set<String> PULL_REASONS = Set.of("ErrImagePull", "ImagePullBackOff", "InvalidImageName");
 
     /**
      * Returns the state of the build.
@@ -57,8 +57,8 @@ record JobReader(BuildsSpec where) {
         }
         Optional<JobCondition> failed = condition(job, "Failed");
         if (failed.isPresent()) {
-            boolean began = newest.filter(JobReader::started).isPresent();
-            return new Failed(began ? pod : "", failure(failed.get(), newest, ended, waits(newest, events)));
+            boolean hasStarted = newest.filter(JobReader::started).isPresent();
+            return new Failed(hasStarted ? pod : "", failure(failed.get(), newest, ended, waits(newest, events)));
         }
         boolean runs =
                 newest.flatMap(JobReader::state).map(ContainerState::getRunning).isPresent();
@@ -69,14 +69,14 @@ record JobReader(BuildsSpec where) {
     private String failure(
             JobCondition failed, Optional<Pod> pod, Optional<ContainerStateTerminated> ended, Waits waits) {
         if (ended.isPresent() && "OOMKilled".equals(ended.get().getReason())) {
-            return "it used more than its memory of " + where.memory()
-                    + " and was killed: give builds more 'memory', or" + " let the Dockerfile do with less";
+            return "it used more than its memory of " + spec.memory() + " and was killed: give builds more 'memory', or"
+                    + " let the Dockerfile do with less";
         }
         if ("DeadlineExceeded".equals(failed.getReason())) {
-            return "it took longer than " + Durations.shown(where.timeout()) + ", the 'timeout' of builds"
-                    + (pod.isPresent() && started(pod.get()) || waits.why().isEmpty()
+            return "it took longer than " + Durations.shown(spec.timeout()) + ", the 'timeout' of builds"
+                    + (pod.isPresent() && started(pod.get()) || waits.reason().isEmpty()
                             ? ""
-                            : ", and did not even begin: " + waits.why());
+                            : ", and did not even begin: " + waits.reason());
         }
         if (ended.isPresent()) {
             int code = ended.get().getExitCode();
@@ -87,10 +87,10 @@ record JobReader(BuildsSpec where) {
                 && pod.get().getStatus() != null
                 && pod.get().getStatus().getReason() != null) {
             return "its pod was ended by the cluster: " + pod.get().getStatus().getReason() + " "
-                    + or(pod.get().getStatus().getMessage());
+                    + orEmpty(pod.get().getStatus().getMessage());
         }
         return "its pod is gone, such as when a node is drained or lost (" + failed.getReason() + ": "
-                + or(failed.getMessage()) + "); run it again";
+                + orEmpty(failed.getMessage()) + "); run it again";
     }
 
     private static boolean started(Pod pod) {
@@ -103,20 +103,20 @@ record JobReader(BuildsSpec where) {
         }
         Optional<ContainerStateWaiting> waiting = state(pod.get()).map(ContainerState::getWaiting);
         String reason = waiting.map(ContainerStateWaiting::getReason).orElse("");
-        if (PULLS.contains(reason)) {
+        if (PULL_REASONS.contains(reason)) {
             return new Waits(
-                    "the builder's image " + where.image() + " cannot be pulled ("
-                            + or(waiting.get().getMessage())
+                    "the builder's image " + spec.image() + " cannot be pulled ("
+                            + orEmpty(waiting.get().getMessage())
                             + "): see 'image' and 'pullSecret' of builds",
                     hope(reason));
         }
-        if (HOPELESS.contains(reason) || "CreateContainerError".equals(reason)) {
-            return new Waits(reason + ": " + or(waiting.get().getMessage()), hope(reason));
+        if (PERMANENT_REASONS.contains(reason) || "CreateContainerError".equals(reason)) {
+            return new Waits(reason + ": " + orEmpty(waiting.get().getMessage()), hope(reason));
         }
         return scheduling(pod.get())
                 .map(message -> new Waits(
-                        "no node takes it: " + message + " (it wants cpu " + where.cpu() + ", memory " + where.memory()
-                                + " and a node of " + where.platform() + ")",
+                        "no node takes it: " + message + " (it wants cpu " + spec.cpu() + ", memory " + spec.memory()
+                                + " and a node of " + spec.platform() + ")",
                         Hope.YES))
                 .orElseGet(() -> new Waits(
                         last(events, "FailedMount")
@@ -126,7 +126,7 @@ record JobReader(BuildsSpec where) {
     }
 
     private static Hope hope(String reason) {
-        return HOPELESS.contains(reason) ? Hope.NO : Hope.BRIEFLY;
+        return PERMANENT_REASONS.contains(reason) ? Hope.NO : Hope.BRIEFLY;
     }
 
     private Waits noPod(List<Event> events) {
@@ -138,13 +138,13 @@ record JobReader(BuildsSpec where) {
             return new Waits(
                     "the namespace does not let a builder without root run, which needs a pod without seccomp and"
                             + " AppArmor ("
-                            + refused.get() + "): label namespace " + where.namespace()
+                            + refused.get() + "): label namespace " + spec.namespace()
                             + " pod-security.kubernetes.io/enforce=privileged, and let nothing but builds into it",
                     Hope.NO);
         }
         return new Waits(
                 refused.get().contains("exceeded quota")
-                        ? "the quota of namespace " + where.namespace() + " has no room (" + refused.get() + ")"
+                        ? "the quota of namespace " + spec.namespace() + " has no room (" + refused.get() + ")"
                         : "its pod is refused: " + refused.get(),
                 Hope.YES);
     }
@@ -153,7 +153,7 @@ record JobReader(BuildsSpec where) {
         return events.stream()
                 .filter(each -> reason.equals(each.getReason()))
                 .max(Comparator.comparing(each -> String.valueOf(each.getLastTimestamp())))
-                .map(each -> or(each.getMessage()));
+                .map(each -> orEmpty(each.getMessage()));
     }
 
     private static Optional<String> scheduling(Pod pod) {
@@ -163,7 +163,7 @@ record JobReader(BuildsSpec where) {
         return pod.getStatus().getConditions().stream()
                 .filter(each -> "PodScheduled".equals(each.getType()) && "False".equals(each.getStatus()))
                 .map(PodCondition::getMessage)
-                .map(JobReader::or)
+                .map(JobReader::orEmpty)
                 .findFirst();
     }
 
@@ -183,7 +183,7 @@ record JobReader(BuildsSpec where) {
                 .findFirst();
     }
 
-    private static String or(String text) {
+    private static String orEmpty(String text) {
         return text == null ? "" : text;
     }
 }

@@ -9,7 +9,7 @@ sealed interface JobState {
      * @param why a human-readable reason; empty if nothing blocks the start
      * @param hope whether waiting can help
      */
-    record Waits(String why, Hope hope) implements JobState {}
+    record Waits(String reason, Hope hope) implements JobState {}
 
     /** Whether waiting can help. */
     enum Hope {

@@ -22,7 +22,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 final class JobWatch implements AutoCloseable {
     /** Events are polled rather than watched, because they matter only while the Job is waiting. */
-    private static final Duration WHILE_WAITING = Duration.ofSeconds(5);
+    private static final Duration EVENT_POLL_INTERVAL = Duration.ofSeconds(5);
 
     private final Cluster cluster;
     private final Scheduler scheduler;
@@ -32,30 +32,30 @@ final class JobWatch implements AutoCloseable {
     private final Listener listener;
     private final Reflector<Job> jobs;
     private final Reflector<Pod> pods;
-    private final Runnable news = this::look;
+    private final Runnable onChange = this::scheduleReport;
     private List<Event> events = List.of();
     private final AtomicBoolean pollScheduled = new AtomicBoolean();
-    private boolean planned;
+    private boolean isScheduled;
     private boolean closed;
 
     /** Receives the state of the Job. */
     interface Listener {
         /** The Job exists and is in this state. */
-        void stands(JobState state);
+        void onState(JobState state);
 
         /** The Job was deleted. */
-        void gone();
+        void onDeleted();
 
         /** The cluster is unreachable or has rejected a request. The request is retried. */
-        void trouble(KubeException why);
+        void onError(KubeException cause);
     }
 
     JobWatch(BuildCluster buildCluster, String name, Listener listener) {
         this.cluster = buildCluster.member().cluster();
         this.scheduler = buildCluster.scheduler();
-        this.namespace = buildCluster.where().namespace();
+        this.namespace = buildCluster.spec().namespace();
         this.name = name;
-        this.reader = new JobReader(buildCluster.where());
+        this.reader = new JobReader(buildCluster.spec());
         this.listener = listener;
         this.jobs = new Reflector<>(cluster, Kind.JOB, namespace, scheduler, buildCluster.ids());
         this.pods = new Reflector<>(cluster, Kind.POD, namespace, scheduler, buildCluster.ids());
@@ -65,8 +65,8 @@ final class JobWatch implements AutoCloseable {
     void open(Job known) {
         jobs.written(known);
         for (Reflector<?> each : List.of(jobs, pods)) {
-            each.listen(List.of(ObjectKeys.label(JobObjects.BUILD, name)), news);
-            each.listenState(news);
+            each.listen(List.of(ObjectKeys.label(JobObjects.BUILD, name)), onChange);
+            each.listenState(onChange);
             each.start();
         }
     }
@@ -78,23 +78,23 @@ final class JobWatch implements AutoCloseable {
         pods.close();
     }
 
-    private synchronized void look() {
-        if (!closed && !planned) {
-            planned = true;
-            scheduler.execute(this::tell);
+    private synchronized void scheduleReport() {
+        if (!closed && !isScheduled) {
+            isScheduled = true;
+            scheduler.execute(this::report);
         }
     }
 
-    private void tell() {
+    private void report() {
         synchronized (this) {
-            planned = false;
+            isScheduled = false;
             if (closed) {
                 return;
             }
         }
         Optional<KubeException> problem = jobs.problem().or(pods::problem);
         if (problem.isPresent()) {
-            listener.trouble(problem.get());
+            listener.onError(problem.get());
             return;
         }
         if (!jobs.synced() || !pods.synced()) {
@@ -102,13 +102,13 @@ final class JobWatch implements AutoCloseable {
         }
         Optional<Job> job = jobs.get(name).filter(each -> each.getMetadata().getDeletionTimestamp() == null);
         if (job.isEmpty()) {
-            listener.gone();
+            listener.onDeleted();
             return;
         }
         JobState state = reader.read(job.get(), pods.find(List.of(ObjectKeys.label(JobObjects.BUILD, name))), events);
-        listener.stands(state);
+        listener.onState(state);
         if (state instanceof JobState.Waits && pollScheduled.compareAndSet(false, true)) {
-            scheduler.after(WHILE_WAITING, this::readEvents);
+            scheduler.after(EVENT_POLL_INTERVAL, this::readEvents);
         }
     }
 
@@ -128,7 +128,7 @@ final class JobWatch implements AutoCloseable {
             }
             pollScheduled.set(false);
             // without events there is less to say, and the watches tell what is wrong with the cluster
-            look();
+            scheduleReport();
         });
     }
 }

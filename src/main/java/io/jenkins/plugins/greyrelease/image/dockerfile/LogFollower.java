@@ -20,9 +20,9 @@ import java.util.function.Consumer;
  * <p>Thread-safe; lines are forwarded one at a time.
  */
 final class LogFollower {
-    private static final Duration PAUSE = Duration.ofSeconds(2);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
     /** Longer lines are truncated, because Jenkins stores every line and users have to read it. */
-    private static final int LONGEST = 4000;
+    private static final int MAX_LINE_LENGTH = 4000;
 
     private final Cluster cluster;
     private final Scheduler scheduler;
@@ -33,7 +33,7 @@ final class LogFollower {
     private LogSource source;
     private Watch open = () -> {};
     private boolean ending;
-    private boolean over;
+    private boolean closed;
 
     /** @param redaction removes secrets from each line, whatever process printed them */
     LogFollower(Cluster cluster, Scheduler scheduler, Redaction redaction, Consumer<String> lines) {
@@ -44,8 +44,8 @@ final class LogFollower {
     }
 
     /** Starts following the log, unless it has already started. */
-    synchronized void begin(String namespace, String pod) {
-        if (source == null && !over) {
+    synchronized void start(String namespace, String pod) {
+        if (source == null && !closed) {
             source = new LogSource(namespace, pod, JobManifest.CONTAINER, Optional.empty());
             open();
         }
@@ -68,7 +68,7 @@ final class LogFollower {
 
     /** Stops forwarding lines. */
     synchronized void close() {
-        over = true;
+        closed = true;
         open.close();
         read.complete(null);
     }
@@ -79,10 +79,10 @@ final class LogFollower {
     }
 
     private synchronized void open() {
-        if (over) {
+        if (closed) {
             return;
         }
-        LogSource from = new LogSource(source.namespace(), source.pod(), source.container(), reading.begin());
+        LogSource from = new LogSource(source.namespace(), source.pod(), source.container(), reading.start());
         open = cluster.log(from, new LogListener() {
             @Override
             public void line(Instant at, String text) {
@@ -91,15 +91,15 @@ final class LogFollower {
 
             @Override
             public void closed(Optional<KubeException> cause) {
-                broke(cause);
+                onClosed(cause);
             }
         });
     }
 
-    private synchronized void take(Instant at, String said) {
-        String text = redaction.apply(said);
-        if (!over && reading.isNew(at, text)) {
-            lines.accept(text.length() > LONGEST ? text.substring(0, LONGEST) + " …" : text);
+    private synchronized void take(Instant at, String rawLine) {
+        String text = redaction.apply(rawLine);
+        if (!closed && reading.isNew(at, text)) {
+            lines.accept(text.length() > MAX_LINE_LENGTH ? text.substring(0, MAX_LINE_LENGTH) + " …" : text);
         }
     }
 
@@ -107,17 +107,17 @@ final class LogFollower {
      * The stream may have closed because the container ended, or because a proxy timed out. Only the Job's status shows
      * which.
      */
-    private synchronized void broke(Optional<KubeException> cause) {
+    private synchronized void onClosed(Optional<KubeException> cause) {
         boolean lost = cause.isPresent() && !cause.get().passing();
         if (ending && cause.isEmpty() || lost) {
             if (lost && !ending) {
                 lines.accept(
                         "(the rest of the log cannot be read: " + cause.get().getMessage() + ")");
             }
-            over = true;
+            closed = true;
             read.complete(null);
         } else {
-            scheduler.after(PAUSE, this::open);
+            scheduler.after(RETRY_INTERVAL, this::open);
         }
     }
 }

@@ -25,7 +25,7 @@ final class LogReading {
     private int repeated;
 
     /** Starts a new request and returns the time to read from; empty to read from the start of the log. */
-    Optional<Instant> begin() {
+    Optional<Instant> start() {
         repeated = 0;
         return Optional.ofNullable(last);
     }

@@ -34,12 +34,12 @@ record RegistryAccess(BuildCluster buildCluster, Consumer<String> log) {
         CompletableFuture<List<BuildOrder.Door>> doors = CompletableFuture.completedFuture(new ArrayList<>());
         for (Map.Entry<String, Set<String>> each : repositories.entrySet()) {
             String host = each.getKey();
-            Optional<Member> member = buildCluster.registries().byHost(host).map(this::builders);
+            Optional<Member> member = buildCluster.registries().byHost(host).map(this::withBuildCredentials);
             if (member.isPresent()) {
-                List<String> there = List.copyOf(each.getValue());
+                List<String> paths = List.copyOf(each.getValue());
                 doors = doors.thenCompose(before -> member.get()
                         .registry()
-                        .pass(there, host.equals(target.registry()))
+                        .pass(paths, host.equals(target.registry()))
                         .thenApply(pass -> {
                             before.add(door(host, member.get(), pass));
                             return before;
@@ -50,9 +50,9 @@ record RegistryAccess(BuildCluster buildCluster, Consumer<String> log) {
     }
 
     /** The registry with the credentials that are configured for builds, if there are any. */
-    private Member builders(Member member) {
+    private Member withBuildCredentials(Member member) {
         return buildCluster
-                .where()
+                .spec()
                 .credentials()
                 .map(credentials -> buildCluster.registries().as(credentials, member))
                 .orElse(member);
@@ -62,15 +62,16 @@ record RegistryAccess(BuildCluster buildCluster, Consumer<String> log) {
         ServiceLogin account = member.login() == null
                 ? new ServiceLogin.Anonymous()
                 : member.login().get();
-        Duration needed = buildCluster.where().timeout();
+        Duration needed = buildCluster.spec().timeout();
         Optional<ServiceLogin> token =
                 pass.filter(each -> each.lasts().compareTo(needed) >= 0).map(Pass::token);
         if (token.isEmpty()
                 && !(account instanceof ServiceLogin.Anonymous || account instanceof ServiceLogin.Bearer)
-                && buildCluster.where().credentials().isEmpty()) {
-            String whole = account instanceof ServiceLogin.Basic ? "user and password" : "a login for all repositories";
-            log.accept("the builder signs in to registry " + member.name() + " with " + whole + ", which a RUN could"
-                    + " read: " + why(pass, needed));
+                && buildCluster.spec().credentials().isEmpty()) {
+            String credentialKind =
+                    account instanceof ServiceLogin.Basic ? "user and password" : "a login for all repositories";
+            log.accept("the builder signs in to registry " + member.name() + " with " + credentialKind
+                    + ", which a RUN could" + " read: " + reason(pass, needed));
         }
         return new BuildOrder.Door(
                 host,
@@ -80,7 +81,7 @@ record RegistryAccess(BuildCluster buildCluster, Consumer<String> log) {
                 account);
     }
 
-    private static String why(Optional<Pass> pass, Duration needed) {
+    private static String reason(Optional<Pass> pass, Duration needed) {
         return pass.map(each -> "its tokens last " + Durations.shown(each.lasts()) + ", and a build may take "
                         + Durations.shown(needed) + "; let them last longer, or give builds an account of their own")
                 .orElse("it gives no tokens; give builds an account of their own");

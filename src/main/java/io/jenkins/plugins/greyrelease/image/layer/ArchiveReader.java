@@ -27,9 +27,9 @@ import org.apache.commons.compress.archivers.zip.ZipFile;
  */
 final class ArchiveReader {
     /** The supported formats, for messages. */
-    static final String KNOWN = "a .jar, .war, .zip, .tar, .tar.gz or .tgz, or a folder";
+    static final String SUPPORTED_FORMATS = "a .jar, .war, .zip, .tar, .tar.gz or .tgz, or a folder";
 
-    private static final int OWNER_RUNS = 0100;
+    private static final int OWNER_EXECUTE = 0100;
 
     private final Path archive;
     private final String name;
@@ -53,21 +53,21 @@ final class ArchiveReader {
      */
     static List<FoundFile> unpack(Path archive, String name, Path folder) throws IOException {
         ArchiveReader unpacking = new ArchiveReader(archive, name, folder);
-        String small = name.toLowerCase(Locale.ROOT);
-        if (small.matches(".*\\.(?:jar|war|zip)")) {
+        String lowerCaseName = name.toLowerCase(Locale.ROOT);
+        if (lowerCaseName.matches(".*\\.(?:jar|war|zip)")) {
             unpacking.zip();
-        } else if (small.endsWith(".tar")) {
+        } else if (lowerCaseName.endsWith(".tar")) {
             try (InputStream in = new BufferedInputStream(Files.newInputStream(archive))) {
                 unpacking.tar(in);
             }
-        } else if (small.matches(".*\\.(?:tar\\.gz|tgz)")) {
+        } else if (lowerCaseName.matches(".*\\.(?:tar\\.gz|tgz)")) {
             try (InputStream in = new GZIPInputStream(new BufferedInputStream(Files.newInputStream(archive)))) {
                 unpacking.tar(in);
             } catch (ZipException e) {
                 throw new LayerException(name + ": is no gzip file: " + e.getMessage());
             }
         } else {
-            throw new LayerException(name + ": cannot be unpacked; the artifact must be " + KNOWN);
+            throw new LayerException(name + ": cannot be unpacked; the artifact must be " + SUPPORTED_FORMATS);
         }
         return new ArrayList<>(unpacking.found.values());
     }
@@ -75,14 +75,14 @@ final class ArchiveReader {
     private void zip() throws IOException {
         try (ZipFile zip = open()) {
             for (ZipArchiveEntry entry : Collections.list(zip.getEntries())) {
-                String path = path(named(entry));
+                String path = path(entryName(entry));
                 if (entry.isDirectory()) {
                     add(FoundFile.folder(path));
                 } else if (entry.isUnixSymlink()) {
                     link(path, zip.getUnixSymlink(entry));
                 } else {
                     try (InputStream in = zip.getInputStream(entry)) {
-                        add(FoundFile.file(path, written(in), (entry.getUnixMode() & OWNER_RUNS) != 0));
+                        add(FoundFile.file(path, extract(in), (entry.getUnixMode() & OWNER_EXECUTE) != 0));
                     }
                 }
             }
@@ -101,7 +101,7 @@ final class ArchiveReader {
     }
 
     /** Some tools write entry names in their platform's encoding without declaring it. */
-    private String named(ZipArchiveEntry entry) throws LayerException {
+    private String entryName(ZipArchiveEntry entry) throws LayerException {
         if (entry.getNameSource() == ZipArchiveEntry.NameSource.NAME) {
             try {
                 StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(entry.getRawName()));
@@ -129,7 +129,7 @@ final class ArchiveReader {
                 }
                 add(new FoundFile(path, same.kind(), same.file(), same.link(), same.runnable(), same.outward()));
             } else if (entry.isFile()) {
-                add(FoundFile.file(path, written(tar), (entry.getMode() & OWNER_RUNS) != 0));
+                add(FoundFile.file(path, extract(tar), (entry.getMode() & OWNER_EXECUTE) != 0));
             } else {
                 throw new LayerException(name + ": holds " + entry.getName() + ", which is a device; leave it out");
             }
@@ -164,7 +164,7 @@ final class ArchiveReader {
         return String.join("/", names);
     }
 
-    private Path written(InputStream in) throws IOException {
+    private Path extract(InputStream in) throws IOException {
         Path file = folder.resolve(String.valueOf(files++));
         Files.copy(in, file);
         return file;

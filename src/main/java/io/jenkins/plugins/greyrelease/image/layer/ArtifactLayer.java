@@ -29,7 +29,7 @@ enum ArtifactLayer {
     }
 
     /** The name of this layer, prefixed with the artifact's layer name. */
-    String called(String artifact) {
+    String layerName(String artifact) {
         return artifact + " " + name().toLowerCase(Locale.ROOT);
     }
 }

@@ -17,7 +17,7 @@ import java.util.List;
  */
 public record BaseFiles(FileTree base, List<String> writable, long uid, long gid) implements Serializable {
     private static final long serialVersionUID = 1L;
-    private static final int OWNER_WRITES = 0700;
+    private static final int OWNER_FULL_ACCESS = 0700;
 
     /** No base image and no writable directories. */
     public static final BaseFiles NONE = new BaseFiles(new FileTree(), List.of(), 0, 0);
@@ -31,6 +31,6 @@ public record BaseFiles(FileTree base, List<String> writable, long uid, long gid
      * The directory with its new owner. An existing directory keeps its permissions, and the owner gets full access.
      */
     FileNode owned(FileNode before) {
-        return new FileNode(Kind.FOLDER, before.mode() | OWNER_WRITES, uid, gid, "");
+        return new FileNode(Kind.FOLDER, before.mode() | OWNER_FULL_ACCESS, uid, gid, "");
     }
 }

@@ -33,14 +33,14 @@ final class CredentialFiles {
             "master.key");
 
     /** Files that are credentials in one directory and harmless in another. */
-    private static final Pattern PLACES = Pattern.compile(
+    private static final Pattern PATHS = Pattern.compile(
             "(?:.*/)?(?:\\.docker/config\\.json|\\.kube/config|\\.aws/credentials|\\.ssh/[^/]+|\\.m2/settings\\.xml)");
 
     /** Matches {@code .env.production}, but not {@code .env.example}. */
     private static final Pattern ENVIRONMENT = Pattern.compile("\\.env\\.(?!example$|sample$|template$|dist$)[^/]+");
 
     private static final Pattern KEYS = Pattern.compile(".*\\.(?:pem|key|crt|p8)");
-    private static final int LOOKED_AT = 256 * 1024;
+    private static final int MAX_SCANNED_BYTES = 256 * 1024;
 
     private CredentialFiles() {}
 
@@ -50,14 +50,14 @@ final class CredentialFiles {
      * @param path the file's path with {@code /} separators, relative to the root of the search
      */
     static Optional<String> reason(String path, Path file) throws IOException {
-        String small = path.toLowerCase(Locale.ROOT);
-        String name = small.substring(small.lastIndexOf('/') + 1);
-        if (("/" + small + "/").contains("/.git/")) {
+        String lowerCasePath = path.toLowerCase(Locale.ROOT);
+        String name = lowerCasePath.substring(lowerCasePath.lastIndexOf('/') + 1);
+        if (("/" + lowerCasePath + "/").contains("/.git/")) {
             return Optional.of("the history of the repository and its remotes' passwords");
         }
         if (NAMES.contains(name)
                 || ENVIRONMENT.matcher(name).matches()
-                || PLACES.matcher(small).matches()) {
+                || PATHS.matcher(lowerCasePath).matches()) {
             return Optional.of("a file that usually holds credentials");
         }
         if (KEYS.matcher(name).matches() && contains(file, "PRIVATE KEY-----")) {
@@ -69,9 +69,9 @@ final class CredentialFiles {
         return Optional.empty();
     }
 
-    private static boolean contains(Path file, String words) throws IOException {
+    private static boolean contains(Path file, String text) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
-            return new String(in.readNBytes(LOOKED_AT), StandardCharsets.ISO_8859_1).contains(words);
+            return new String(in.readNBytes(MAX_SCANNED_BYTES), StandardCharsets.ISO_8859_1).contains(text);
         }
     }
 }

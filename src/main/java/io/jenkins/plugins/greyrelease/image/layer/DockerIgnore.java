@@ -20,31 +20,31 @@ final class DockerIgnore {
     /** Ignores nothing. */
     static final DockerIgnore NOTHING = new DockerIgnore(List.of(), problem -> {});
 
-    private record Rule(Pattern files, boolean takesBack) {}
+    private record Rule(Pattern files, boolean negated) {}
 
     private final List<Rule> rules = new ArrayList<>();
 
     /**
      * Parses the lines of the file.
      *
-     * @param bad receives a message for each invalid pattern
+     * @param onError receives a message for each invalid pattern
      */
-    DockerIgnore(List<String> lines, Consumer<String> bad) {
+    DockerIgnore(List<String> lines, Consumer<String> onError) {
         for (String line : lines) {
             String text = line.replace("\uFEFF", "").strip();
             if (text.isEmpty() || text.startsWith("#")) {
                 continue;
             }
-            boolean takesBack = text.startsWith("!");
-            String pattern = cleaned(takesBack ? text.substring(1).strip() : text);
+            boolean negated = text.startsWith("!");
+            String pattern = cleaned(negated ? text.substring(1).strip() : text);
             if (pattern.isEmpty()) {
                 continue;
             }
             try {
                 // A matching directory includes its contents.
-                rules.add(new Rule(Pattern.compile(regex(pattern) + "(?:/.*)?", Pattern.DOTALL), takesBack));
+                rules.add(new Rule(Pattern.compile(regex(pattern) + "(?:/.*)?", Pattern.DOTALL), negated));
             } catch (PatternSyntaxException e) {
-                bad.accept(FILE + ": '" + text + "' is no pattern: " + e.getDescription());
+                onError.accept(FILE + ": '" + text + "' is no pattern: " + e.getDescription());
             }
         }
     }
@@ -54,7 +54,7 @@ final class DockerIgnore {
         boolean ignored = false;
         for (Rule rule : rules) {
             if (rule.files.matcher(path).matches()) {
-                ignored = !rule.takesBack;
+                ignored = !rule.negated;
             }
         }
         return ignored;

@@ -86,14 +86,14 @@ final class FileNames {
 
     /** Java exposes the raw bytes of a name only through its URI. */
     private static String decoded(Path path) throws LayerException {
-        String address = root(path).resolve(path).toUri().getRawPath();
+        String uriPath = root(path).resolve(path).toUri().getRawPath();
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        for (int i = path.isAbsolute() ? 0 : 1; i < address.length(); i++) {
-            if (address.charAt(i) == '%') {
-                bytes.write(Integer.parseInt(address, i + 1, i + 3, HEX));
+        for (int i = path.isAbsolute() ? 0 : 1; i < uriPath.length(); i++) {
+            if (uriPath.charAt(i) == '%') {
+                bytes.write(Integer.parseInt(uriPath, i + 1, i + 3, HEX));
                 i += 2;
             } else {
-                bytes.write(address.charAt(i));
+                bytes.write(uriPath.charAt(i));
             }
         }
         try {
@@ -104,7 +104,7 @@ final class FileNames {
             return name.endsWith("/") ? name.substring(0, name.length() - 1) : name;
         } catch (CharacterCodingException e) {
             throw new LayerException(
-                    address + ": the name of this file is not in UTF-8, as all names in images are; rename it");
+                    uriPath + ": the name of this file is not in UTF-8, as all names in images are; rename it");
         }
     }
 }

@@ -48,16 +48,17 @@ final class FolderFiles {
     }
 
     private FoundFile link(String path, Path link) throws IOException {
-        Path said = Files.readSymbolicLink(link);
-        Path around = Objects.requireNonNull(link.getParent(), "a link lies in a folder");
+        Path linkText = Files.readSymbolicLink(link);
+        Path parent = Objects.requireNonNull(link.getParent(), "a link lies in a folder");
         Path target = real(link);
         if (!target.startsWith(real)) {
-            return FoundFile.link(path, null, FileNames.of(said), true);
+            return FoundFile.link(path, null, FileNames.of(linkText), true);
         }
         Path file = Files.isRegularFile(target) ? target : null;
-        boolean stays = !said.isAbsolute() && around.resolve(said).normalize().startsWith(folder.normalize());
+        boolean staysInside =
+                !linkText.isAbsolute() && parent.resolve(linkText).normalize().startsWith(folder.normalize());
         // Make the link relative, because local paths have no meaning in an image.
-        Path to = stays ? said : around.relativize(folder.resolve(real.relativize(target)));
+        Path to = staysInside ? linkText : parent.relativize(folder.resolve(real.relativize(target)));
         return FoundFile.link(path, file, FileNames.of(to), false);
     }
 

@@ -38,7 +38,7 @@ record FoundFile(String path, Kind kind, @CheckForNull Path file, String link, b
     }
 
     /** Removes non-empty directories from the list, because their contents imply them. */
-    static List<FoundFile> withoutFullFolders(List<FoundFile> all) {
+    static List<FoundFile> withoutNonEmptyDirectories(List<FoundFile> all) {
         Set<String> full = new HashSet<>();
         for (FoundFile each : all) {
             String folder = FileTree.parent(each.path());

@@ -23,15 +23,15 @@ public final class ImageNamePatterns {
 
     /** Whether the path is absolute, uses {@code /} separators, and has no {@code ..} segment. */
     public static boolean isAbsolute(String path) {
-        return path.startsWith("/") && !path.contains("\\") && !climbs(path);
+        return path.startsWith("/") && !path.contains("\\") && !hasParentSegment(path);
     }
 
     /** Whether the path is relative and cannot leave its starting directory. */
     public static boolean isInside(String path) {
-        return !path.startsWith("/") && !path.contains("\\") && !path.matches("[A-Za-z]:.*") && !climbs(path);
+        return !path.startsWith("/") && !path.contains("\\") && !path.matches("[A-Za-z]:.*") && !hasParentSegment(path);
     }
 
-    private static boolean climbs(String path) {
+    private static boolean hasParentSegment(String path) {
         return Arrays.asList(path.split("/")).contains("..");
     }
 }

@@ -18,9 +18,9 @@ import java.util.regex.Pattern;
  */
 final class LayerFileCollector {
     /** The maximum number of file names in one message. */
-    private static final int SHOWN = 20;
+    private static final int MAX_LISTED_NAMES = 20;
 
-    private static final int LONGEST_IGNORE = 1 << 20;
+    private static final int MAX_DOCKERIGNORE_BYTES = 1 << 20;
     private static final String SPRING_BOOT = "org.springframework.boot.loader.";
     /**
      * The configuration files that Spring Boot looks for in the jar, next to it, and in a {@code config} directory next
@@ -36,8 +36,8 @@ final class LayerFileCollector {
     private final List<String> problems = new ArrayList<>();
     private final List<String> suspicious = new ArrayList<>();
     private StartJar jar = StartJar.NONE;
-    private boolean started;
-    private String home = "";
+    private boolean usesStartJar;
+    private String artifactDirectory = "";
 
     /**
      * @param root the directory that the order's paths are relative to
@@ -59,13 +59,13 @@ final class LayerFileCollector {
         for (Part part : order.parts()) {
             Optional<Path> source = FileNames.find(root, part.from());
             if (source.isEmpty()) {
-                problems.add(named(part.from()) + " is not there");
+                problems.add(displayName(part.from()) + " is not there");
             } else if (!source.get().toRealPath().startsWith(root)) {
-                problems.add(named(part.from()) + " leads out of the workspace");
+                problems.add(displayName(part.from()) + " leads out of the workspace");
             } else if (part.kind() == Kind.ARTIFACT) {
                 artifact(part, source.get());
             } else {
-                files(part, source.get(), named(part.from()));
+                files(part, source.get(), displayName(part.from()));
             }
         }
         if (!suspicious.isEmpty()) {
@@ -82,43 +82,49 @@ final class LayerFileCollector {
 
     /** The information needed to start the artifact. */
     MadeLayers.Start start() {
-        return new MadeLayers.Start(jar.mainClass(), started);
+        return new MadeLayers.Start(jar.mainClass(), usesStartJar);
     }
 
     private void artifact(Part part, Path source) throws IOException {
         boolean packed = !Files.isDirectory(source);
         Path unpacked = Files.createDirectory(scratch.resolve("artifact-" + plan.size()));
         List<FoundFile> found = packed
-                ? ArchiveReader.unpack(source, named(part.from()), unpacked)
+                ? ArchiveReader.unpack(source, displayName(part.from()), unpacked)
                 : FolderFiles.in(source, DockerIgnore.NOTHING);
         for (ArtifactLayer layer : ArtifactLayer.values()) {
-            plan.begin(layer.called(part.layer()));
+            plan.addLayer(layer.layerName(part.layer()));
         }
-        home = part.to();
+        artifactDirectory = part.to();
         jar = StartJar.of(found, packed ? Optional.of(source.getParent()) : Optional.empty());
-        String shown = named(part.from()) + (packed ? "!/" : "/");
+        String displayName = displayName(part.from()) + (packed ? "!/" : "/");
         List<FoundFile> all = new ArrayList<>(found);
         all.addAll(jar.files(root, unpacked));
-        started = all.size() > found.size();
-        for (FoundFile each : FoundFile.withoutFullFolders(all)) {
-            add(ArtifactLayer.of(each.path()).called(part.layer()), each, target(part.to(), each.path()), part, shown);
+        usesStartJar = all.size() > found.size();
+        for (FoundFile each : FoundFile.withoutNonEmptyDirectories(all)) {
+            add(
+                    ArtifactLayer.of(each.path()).layerName(part.layer()),
+                    each,
+                    target(part.to(), each.path()),
+                    part,
+                    displayName);
         }
     }
 
-    private void files(Part part, Path source, String shown) throws IOException {
-        plan.begin(part.layer());
+    private void files(Part part, Path source, String displayName) throws IOException {
+        plan.addLayer(part.layer());
         if (!Files.isDirectory(source)) {
             // A file that is listed explicitly is included, even if its name suggests credentials.
             FoundFile file = FoundFile.file(FileNames.last(source), source, FolderFiles.isRunnable(source));
-            plan.put(part.layer(), plan.named(part.to(), file.path()), with(file, part.mode()), shown);
+            plan.put(part.layer(), plan.targetOfFile(part.to(), file.path()), with(file, part.mode()), displayName);
             return;
         }
-        DockerIgnore ignore = part.kind() == Kind.CONTEXT ? ignored(source, shown) : DockerIgnore.NOTHING;
-        for (FoundFile each : FoundFile.withoutFullFolders(FolderFiles.in(source, ignore))) {
+        DockerIgnore ignore = part.kind() == Kind.CONTEXT ? ignored(source, displayName) : DockerIgnore.NOTHING;
+        for (FoundFile each : FoundFile.withoutNonEmptyDirectories(FolderFiles.in(source, ignore))) {
             if (part.kind() == Kind.CONTEXT && each.outward()) {
-                problems.add(shown + "/" + each.path() + " is a link that leads to nothing, or out of " + shown);
+                problems.add(
+                        displayName + "/" + each.path() + " is a link that leads to nothing, or out of " + displayName);
             } else {
-                add(part.layer(), each, target(part.to(), inside(part, each.path())), part, shown + "/");
+                add(part.layer(), each, target(part.to(), inside(part, each.path())), part, displayName + "/");
             }
         }
     }
@@ -129,33 +135,34 @@ final class LayerFileCollector {
      */
     private String inside(Part part, String path) {
         boolean beside = part.kind() == Kind.CONFIGURATION
-                && part.to().equals(home)
+                && part.to().equals(artifactDirectory)
                 && jar.mainClass().startsWith(SPRING_BOOT);
         return beside && PROPERTIES.matcher(path).matches() ? "config/" + path : path;
     }
 
-    private DockerIgnore ignored(Path folder, String shown) throws IOException {
+    private DockerIgnore ignored(Path folder, String displayName) throws IOException {
         Path file = folder.resolve(DockerIgnore.FILE);
         if (!Files.isRegularFile(file)) {
             return DockerIgnore.NOTHING;
         }
         try {
-            List<String> lines = TextDecoder.read(file, LONGEST_IGNORE).lines().toList();
-            return new DockerIgnore(lines, problem -> problems.add(shown + "/" + problem));
+            List<String> lines =
+                    TextDecoder.read(file, MAX_DOCKERIGNORE_BYTES).lines().toList();
+            return new DockerIgnore(lines, problem -> problems.add(displayName + "/" + problem));
         } catch (TextDecoder.EncodingException e) {
-            problems.add(shown + "/" + DockerIgnore.FILE + " " + e.getMessage());
+            problems.add(displayName + "/" + DockerIgnore.FILE + " " + e.getMessage());
             return DockerIgnore.NOTHING;
         }
     }
 
     private void add(String layer, FoundFile found, String target, Part part, String folder) throws IOException {
-        String shown = folder + found.path();
+        String displayName = folder + found.path();
         Optional<String> reason =
                 found.file() == null ? Optional.empty() : CredentialFiles.reason(target.substring(1), found.file());
-        if (reason.isPresent() && !order.allowed().contains(shown)) {
-            suspicious.add(shown + " (" + reason.get() + ")");
+        if (reason.isPresent() && !order.allowed().contains(displayName)) {
+            suspicious.add(displayName + " (" + reason.get() + ")");
         } else {
-            plan.put(layer, target, with(found, part.mode()), shown);
+            plan.put(layer, target, with(found, part.mode()), displayName);
         }
     }
 
@@ -165,12 +172,12 @@ final class LayerFileCollector {
     }
 
     private static String shortened(List<String> names) {
-        int more = names.size() - SHOWN;
-        return String.join(", ", names.subList(0, Math.min(SHOWN, names.size())))
+        int more = names.size() - MAX_LISTED_NAMES;
+        return String.join(", ", names.subList(0, Math.min(MAX_LISTED_NAMES, names.size())))
                 + (more > 0 ? " and " + more + " more" : "");
     }
 
-    private String named(String path) {
+    private String displayName(String path) {
         if (path.isEmpty()) {
             return order.folder();
         }

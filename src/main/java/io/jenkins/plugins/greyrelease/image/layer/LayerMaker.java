@@ -26,7 +26,7 @@ import java.util.zip.GZIPOutputStream;
  */
 public final class LayerMaker {
     /** The messages for a full disk on Linux and Windows. */
-    private static final Pattern FULL =
+    private static final Pattern DISK_FULL =
             Pattern.compile("No space left|[Nn]ot enough space|Disk quota exceeded|File too large");
 
     private LayerMaker() {}
@@ -47,7 +47,7 @@ public final class LayerMaker {
         try {
             return made(root, order, into);
         } catch (IOException e) {
-            throw FULL.matcher(String.valueOf(e.getMessage())).find()
+            throw DISK_FULL.matcher(String.valueOf(e.getMessage())).find()
                     ? new LayerException("the layers do not fit into " + into + ", where they are made: "
                             + e.getMessage() + "; make room there")
                     : e;
@@ -56,8 +56,8 @@ public final class LayerMaker {
 
     private static MadeLayers made(Path root, LayerOrder order, Path into) throws IOException {
         Path scratch = Files.createDirectories(into.resolve("unpacked"));
-        LayerFileCollector gathering = new LayerFileCollector(root, order, scratch);
-        LayerPlan plan = gathering.gather();
+        LayerFileCollector collector = new LayerFileCollector(root, order, scratch);
+        LayerPlan plan = collector.gather();
         List<LayerFile> made = new ArrayList<>();
         for (Map.Entry<String, List<Item>> layer : plan.layers().entrySet()) {
             if (!layer.getValue().isEmpty()) {
@@ -65,7 +65,7 @@ public final class LayerMaker {
             }
         }
         delete(scratch);
-        return new MadeLayers(made, gathering.start(), plan.outward(), Checkout.NONE);
+        return new MadeLayers(made, collector.start(), plan.outward(), Checkout.NONE);
     }
 
     private static LayerFile write(String name, List<Item> items, Path file) throws IOException {

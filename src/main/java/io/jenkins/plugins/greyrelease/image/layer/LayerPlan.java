@@ -40,15 +40,15 @@ final class LayerPlan {
     record Item(String path, FileNode node, @CheckForNull Path file) {}
 
     /** @param problems receives a message for each entry that cannot be placed */
-    LayerPlan(BaseFiles ground, List<String> problems) {
-        this.tree = ground.base().copy();
+    LayerPlan(BaseFiles baseFiles, List<String> problems) {
+        this.tree = baseFiles.base().copy();
         this.problems = problems;
-        for (String folder : ground.writable()) {
-            begin(FOLDERS);
+        for (String folder : baseFiles.writable()) {
+            addLayer(FOLDERS);
             String path = tree.follow(folder);
             FileNode before = tree.at(path).orElse(FileNode.FOLDER);
             if (before.isFolder() && !underFile(path)) {
-                item(FOLDERS, new Item(path, ground.owned(before), null));
+                item(FOLDERS, new Item(path, baseFiles.owned(before), null));
             } else {
                 problems.add("writable: " + folder + " is no folder in the base image, but a file");
             }
@@ -56,7 +56,7 @@ final class LayerPlan {
     }
 
     /** Adds a layer after the existing layers, unless it already exists. */
-    void begin(String layer) {
+    void addLayer(String layer) {
         layers.computeIfAbsent(layer, name -> new TreeMap<>());
     }
 
@@ -69,7 +69,7 @@ final class LayerPlan {
      * The target path of a single file. If the destination is a directory, the file keeps its name, as with
      * {@code COPY}.
      */
-    String named(String to, String name) {
+    String targetOfFile(String to, String name) {
         String path = tree.follow(to);
         boolean folder =
                 to.endsWith("/") || tree.at(path).filter(FileNode::isFolder).isPresent();
@@ -80,40 +80,41 @@ final class LayerPlan {
      * Adds an entry to a layer.
      *
      * @param target the absolute path in the image
-     * @param shown the entry's name in messages
+     * @param displayName the entry's name in messages
      */
-    void put(String layer, String target, FoundFile found, String shown) {
+    void put(String layer, String target, FoundFile found, String displayName) {
         String path;
         try {
             path = found.kind() == Kind.FOLDER ? tree.follow(target) : tree.followParents(target);
         } catch (IllegalArgumentException e) {
-            problems.add(shown + " cannot go to " + target + ": " + e.getMessage());
+            problems.add(displayName + " cannot go to " + target + ": " + e.getMessage());
             return;
         }
-        Optional<FileNode> there = tree.at(path);
+        Optional<FileNode> existing = tree.at(path);
         if (underFile(path)) {
-            problems.add(shown + " cannot go to " + target + ": a folder on the way there is a file in the image");
+            problems.add(
+                    displayName + " cannot go to " + target + ": a folder on the way there is a file in the image");
         } else if (found.kind() == Kind.FOLDER) {
-            folder(layer, path, there, shown);
-        } else if (there.filter(FileNode::isFolder).isPresent()) {
-            problems.add(shown + " cannot go to " + target + ": that is a folder in the image, and all that is in it"
-                    + " would be gone");
+            folder(layer, path, existing, displayName);
+        } else if (existing.filter(FileNode::isFolder).isPresent()) {
+            problems.add(displayName + " cannot go to " + target
+                    + ": that is a folder in the image, and all that is in it" + " would be gone");
         } else {
             FileNode node = found.kind() == Kind.LINK
                     ? FileNode.link(found.link())
                     : new FileNode(Kind.FILE, found.runnable() ? RUNNABLE : PLAIN, 0, 0, "");
             item(layer, new Item(path, node, found.kind() == Kind.LINK ? null : found.file()));
             if (found.outward()) {
-                outward.put(path, shown);
+                outward.put(path, displayName);
             }
         }
     }
 
-    private void folder(String layer, String path, Optional<FileNode> there, String shown) {
-        if (there.isEmpty()) {
+    private void folder(String layer, String path, Optional<FileNode> existing, String displayName) {
+        if (existing.isEmpty()) {
             item(layer, new Item(path, FileNode.FOLDER, null));
-        } else if (!there.get().isFolder()) {
-            problems.add(shown + " is a folder, and /" + path + " is a file in the image");
+        } else if (!existing.get().isFolder()) {
+            problems.add(displayName + " is a folder, and /" + path + " is a file in the image");
         }
     }
 
@@ -157,12 +158,12 @@ final class LayerPlan {
     /** The links whose targets are not in the known file tree. Maps each link's name in messages to its target. */
     Map<String, String> outward() {
         Map<String, String> unknown = new TreeMap<>();
-        outward.forEach((path, shown) -> {
+        outward.forEach((path, displayName) -> {
             Optional<FileNode> link = tree.at(path).filter(FileNode::isLink);
             if (link.isPresent()) {
                 String to = tree.follow(path);
                 if (tree.at(to).isEmpty() && MOUNTED.stream().noneMatch((to + "/")::startsWith)) {
-                    unknown.put(shown, to);
+                    unknown.put(displayName, to);
                 }
             }
         });

@@ -29,7 +29,8 @@ import java.util.zip.ZipOutputStream;
  * @param releases the files for specific Java versions
  * @param beside the jar's directory, which has the other jars that its Class-Path may list
  */
-public record StartJar(String mainClass, Map<Name, String> said, List<FoundFile> releases, Optional<Path> beside) {
+public record StartJar(
+        String mainClass, Map<Name, String> attributes, List<FoundFile> releases, Optional<Path> jarDirectory) {
     /** The value for an artifact that is not a jar. */
     static final StartJar NONE = new StartJar("", Map.of(), List.of(), Optional.empty());
 
@@ -37,7 +38,7 @@ public record StartJar(String mainClass, Map<Name, String> said, List<FoundFile>
     public static final String PATH = "META-INF/start.jar";
 
     private static final String RELEASES = "META-INF/versions/";
-    private static final List<Name> HEEDED = List.of(
+    private static final List<Name> JAR_ONLY_ATTRIBUTES = List.of(
             Name.MULTI_RELEASE,
             new Name("Add-Exports"),
             new Name("Add-Opens"),
@@ -47,7 +48,7 @@ public record StartJar(String mainClass, Map<Name, String> said, List<FoundFile>
     private static final LocalDateTime TIME = LocalDateTime.of(1980, 2, 1, 0, 0);
 
     /** Reads the manifest, if there is one. */
-    static StartJar of(List<FoundFile> found, Optional<Path> beside) throws IOException {
+    static StartJar of(List<FoundFile> found, Optional<Path> jarDirectory) throws IOException {
         Optional<FoundFile> manifest = found.stream()
                 .filter(each -> each.kind() == Kind.FILE && each.path().equals(JarFile.MANIFEST_NAME))
                 .findFirst();
@@ -58,28 +59,28 @@ public record StartJar(String mainClass, Map<Name, String> said, List<FoundFile>
         try (InputStream in = Files.newInputStream(manifest.get().content())) {
             main = new Manifest(in).getMainAttributes();
         }
-        Map<Name, String> said = new LinkedHashMap<>();
-        for (Name each : HEEDED) {
+        Map<Name, String> attributes = new LinkedHashMap<>();
+        for (Name each : JAR_ONLY_ATTRIBUTES) {
             String value = main.getValue(each);
             if (value != null
                     && !(each.equals(Name.MULTI_RELEASE) && !value.strip().equalsIgnoreCase("true"))) {
-                said.put(each, value);
+                attributes.put(each, value);
             }
         }
-        List<FoundFile> releases = said.containsKey(Name.MULTI_RELEASE)
+        List<FoundFile> releases = attributes.containsKey(Name.MULTI_RELEASE)
                 ? found.stream()
                         .filter(each -> each.kind() == Kind.FILE && each.path().startsWith(RELEASES))
                         .toList()
                 : List.of();
         if (releases.isEmpty()) {
-            said.remove(Name.MULTI_RELEASE);
+            attributes.remove(Name.MULTI_RELEASE);
         }
         String mainClass = Optional.ofNullable(main.getValue(Name.MAIN_CLASS)).orElse("");
         String path = Optional.ofNullable(main.getValue(Name.CLASS_PATH)).orElse("");
-        if (beside.isPresent() && !path.isBlank()) {
-            said.put(Name.CLASS_PATH, path.strip());
+        if (jarDirectory.isPresent() && !path.isBlank()) {
+            attributes.put(Name.CLASS_PATH, path.strip());
         }
-        return new StartJar(mainClass, said, releases, beside);
+        return new StartJar(mainClass, attributes, releases, jarDirectory);
     }
 
     /**
@@ -92,9 +93,9 @@ public record StartJar(String mainClass, Map<Name, String> said, List<FoundFile>
     List<FoundFile> files(Path root, Path scratch) throws IOException {
         List<FoundFile> files = new ArrayList<>();
         StringBuilder path = new StringBuilder("../");
-        for (String each : said.getOrDefault(Name.CLASS_PATH, "").split("\\s+")) {
+        for (String each : attributes.getOrDefault(Name.CLASS_PATH, "").split("\\s+")) {
             Optional<Path> jar = ImageNamePatterns.isInside(each) && !each.isEmpty()
-                    ? FileNames.find(beside.orElseThrow(), each)
+                    ? FileNames.find(jarDirectory.orElseThrow(), each)
                     : Optional.empty();
             if (jar.isPresent()
                     && Files.isRegularFile(jar.get())
@@ -103,7 +104,7 @@ public record StartJar(String mainClass, Map<Name, String> said, List<FoundFile>
                 path.append(" ../").append(each);
             }
         }
-        Map<Name, String> wanted = new LinkedHashMap<>(said);
+        Map<Name, String> wanted = new LinkedHashMap<>(attributes);
         wanted.remove(Name.CLASS_PATH);
         if (mainClass.isEmpty() || wanted.isEmpty() && files.isEmpty()) {
             return List.of();

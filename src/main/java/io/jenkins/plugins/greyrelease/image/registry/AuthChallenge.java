@@ -22,15 +22,15 @@ record AuthChallenge(boolean bearer, String realm, String service) {
     static Optional<AuthChallenge> of(List<String> headers) {
         boolean basic = false;
         for (String header : headers) {
-            String small = header.strip().toLowerCase(Locale.ROOT);
-            if (small.startsWith("bearer ")) {
+            String lowerCase = header.strip().toLowerCase(Locale.ROOT);
+            if (lowerCase.startsWith("bearer ")) {
                 Map<String, String> parameters = parameters(header);
                 String realm = parameters.getOrDefault("realm", "");
                 if (!realm.isEmpty()) {
                     return Optional.of(new AuthChallenge(true, realm, parameters.getOrDefault("service", "")));
                 }
             }
-            basic |= small.startsWith("basic");
+            basic |= lowerCase.startsWith("basic");
         }
         return basic ? Optional.of(new AuthChallenge(false, "", "")) : Optional.empty();
     }

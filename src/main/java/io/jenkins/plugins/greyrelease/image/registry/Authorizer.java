@@ -33,15 +33,15 @@ import java.util.stream.Stream;
  */
 final class Authorizer {
     /** The lifetime that the token specification defines for a token without {@code expires_in}. */
-    private static final long USUAL_SECONDS = 60;
+    private static final long DEFAULT_LIFETIME_SECONDS = 60;
 
-    private static final Duration SPARE = Duration.ofSeconds(10);
+    private static final Duration EXPIRY_MARGIN = Duration.ofSeconds(10);
 
     private final HttpCaller caller;
     private final boolean secure;
     private final Supplier<ServiceLogin> login;
     private final Map<TokenScope, CompletableFuture<Token>> tokens = new HashMap<>();
-    private Optional<AuthChallenge> known = Optional.empty();
+    private Optional<AuthChallenge> knownChallenge = Optional.empty();
 
     /**
      * @param secure whether the registry uses HTTPS, in which case the token server must use it too
@@ -53,7 +53,7 @@ final class Authorizer {
         this.login = login;
     }
 
-    private record Token(String value, long seconds, Duration goodUntil) {
+    private record Token(String value, long seconds, Duration validUntil) {
         private String header() {
             return "Bearer " + value;
         }
@@ -82,7 +82,7 @@ final class Authorizer {
     CompletableFuture<Optional<String>> header(HttpCaller by, TokenScope scope) {
         Optional<AuthChallenge> challenge;
         synchronized (tokens) {
-            challenge = known;
+            challenge = knownChallenge;
         }
         ServiceLogin current;
         try {
@@ -106,20 +106,20 @@ final class Authorizer {
      * @param used the header that was rejected
      * @return empty if there is no other header to try
      */
-    CompletableFuture<Optional<String>> afterRefusal(
+    CompletableFuture<Optional<String>> afterRejection(
             HttpCaller by, TokenScope scope, List<String> challenges, Optional<String> used) {
         synchronized (tokens) {
             // Keep a known Bearer challenge. Harbor sends one only for requests without a token, and sends 'Basic' when
             // it rejects a token.
-            known = known.filter(AuthChallenge::bearer).or(() -> AuthChallenge.of(challenges));
-            if (known.isEmpty()) {
+            knownChallenge = knownChallenge.filter(AuthChallenge::bearer).or(() -> AuthChallenge.of(challenges));
+            if (knownChallenge.isEmpty()) {
                 return CompletableFuture.completedFuture(Optional.empty());
             }
-            CompletableFuture<Token> kept = tokens.get(scope);
-            if (kept != null
-                    && kept.isDone()
-                    && !kept.isCompletedExceptionally()
-                    && used.equals(Optional.of(kept.join().header()))) {
+            CompletableFuture<Token> cached = tokens.get(scope);
+            if (cached != null
+                    && cached.isDone()
+                    && !cached.isCompletedExceptionally()
+                    && used.equals(Optional.of(cached.join().header()))) {
                 tokens.remove(scope);
             }
         }
@@ -133,7 +133,7 @@ final class Authorizer {
     CompletableFuture<Optional<Registry.Pass>> pass(TokenScope scope) {
         Optional<AuthChallenge> challenge;
         synchronized (tokens) {
-            challenge = known.filter(AuthChallenge::bearer);
+            challenge = knownChallenge.filter(AuthChallenge::bearer);
         }
         ServiceLogin current;
         try {
@@ -165,9 +165,9 @@ final class Authorizer {
         Duration now = caller.client().scheduler().elapsed();
         CompletableFuture<Token> fetched = new CompletableFuture<>();
         synchronized (tokens) {
-            CompletableFuture<Token> kept = tokens.get(scope);
-            if (kept != null && (!kept.isDone() || good(kept, now))) {
-                return kept;
+            CompletableFuture<Token> cached = tokens.get(scope);
+            if (cached != null && (!cached.isDone() || isValid(cached, now))) {
+                return cached;
             }
             tokens.put(scope, fetched);
         }
@@ -175,35 +175,35 @@ final class Authorizer {
         return fetched;
     }
 
-    private static boolean good(CompletableFuture<Token> token, Duration now) {
-        return !token.isCompletedExceptionally() && token.join().goodUntil.compareTo(now) > 0;
+    private static boolean isValid(CompletableFuture<Token> token, Duration now) {
+        return !token.isCompletedExceptionally() && token.join().validUntil.compareTo(now) > 0;
     }
 
     private CompletableFuture<Token> fetch(
             HttpCaller by, TokenScope scope, AuthChallenge challenge, ServiceLogin current) {
-        String doing = "get a token to " + scope.shown();
+        String action = "get a token to " + scope.describe();
         boolean refreshes = current instanceof ServiceLogin.Refresh;
         URI realm = refreshes ? address(challenge.realm()) : realm(scope, challenge);
         if (realm == null || secure && !"https".equals(realm.getScheme())) {
             return CompletableFuture.failedFuture(HttpFailure.unexpected(
                     caller.system(),
-                    doing,
-                    "it sends us for tokens to '" + quiet(challenge.realm(), current) + "'",
+                    action,
+                    "it sends us for tokens to '" + redacted(challenge.realm(), current) + "'",
                     "no password is sent there: it is not https; correct the external address of the registry"));
         }
         HttpRequest.Builder request = HttpRequest.newBuilder(realm);
         if (current instanceof ServiceLogin.Refresh refresh) {
-            request.POST(BodyPublishers.ofString(refreshing(scope, challenge, refresh)))
+            request.POST(BodyPublishers.ofString(refreshRequestBody(scope, challenge, refresh)))
                     .header("Content-Type", "application/x-www-form-urlencoded");
         }
         current.header().ifPresent(header -> request.header("Authorization", header));
         return (refreshes ? by.quotingNothing() : by)
-                .send(doing, request.build())
+                .send(action, request.build())
                 .thenApply(this::token);
     }
 
     /** Redacts the realm, because registries may echo credentials even there. */
-    private static String quiet(String realm, ServiceLogin login) {
+    private static String redacted(String realm, ServiceLogin login) {
         return Redaction.of(login.header().stream().toList()).apply(realm);
     }
 
@@ -211,14 +211,14 @@ final class Authorizer {
         StringBuilder address = new StringBuilder(challenge.realm());
         address.append(challenge.realm().indexOf('?') < 0 ? '?' : '&').append("service=");
         address.append(encoded(challenge.service()));
-        scope.words().forEach(each -> address.append("&scope=").append(encoded(each)));
+        scope.scopes().forEach(each -> address.append("&scope=").append(encoded(each)));
         return address(address.toString());
     }
 
     /** The body of a refresh token request; see Distribution, docs/content/spec/auth/oauth.md. */
-    private static String refreshing(TokenScope scope, AuthChallenge challenge, ServiceLogin.Refresh login) {
+    private static String refreshRequestBody(TokenScope scope, AuthChallenge challenge, ServiceLogin.Refresh login) {
         return "grant_type=refresh_token&client_id=grey-release&service=" + encoded(challenge.service()) + "&scope="
-                + encoded(String.join(" ", scope.words())) + "&refresh_token=" + encoded(login.token());
+                + encoded(String.join(" ", scope.scopes())) + "&refresh_token=" + encoded(login.token());
     }
 
     private static String encoded(String text) {
@@ -245,8 +245,9 @@ final class Authorizer {
         if (token.isEmpty()) {
             throw reply.unexpected("the answer has no token");
         }
-        long seconds = Math.max(USUAL_SECONDS, answer.path("expires_in").asLong(USUAL_SECONDS));
+        long seconds =
+                Math.max(DEFAULT_LIFETIME_SECONDS, answer.path("expires_in").asLong(DEFAULT_LIFETIME_SECONDS));
         Duration now = caller.client().scheduler().elapsed();
-        return new Token(token, seconds, now.plusSeconds(seconds).minus(SPARE));
+        return new Token(token, seconds, now.plusSeconds(seconds).minus(EXPIRY_MARGIN));
     }
 }

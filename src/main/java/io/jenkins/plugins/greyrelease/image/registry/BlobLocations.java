@@ -13,15 +13,15 @@ import java.util.Map;
  * <p>Thread-safe.
  */
 final class BlobLocations {
-    private static final int MOST_BLOBS = 10_000;
-    private static final int MOST_HOLDERS = 3;
+    private static final int MAX_BLOBS = 10_000;
+    private static final int MAX_HOLDERS = 3;
 
     private final Map<Digest, List<String>> known = new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1L;
 
         @Override
         protected boolean removeEldestEntry(Map.Entry<Digest, List<String>> eldest) {
-            return size() > MOST_BLOBS;
+            return size() > MAX_BLOBS;
         }
     };
 
@@ -32,7 +32,7 @@ final class BlobLocations {
     synchronized void add(Digest blob, String repository) {
         List<String> all = new ArrayList<>(List.of(repository));
         of(blob).stream().filter(each -> !each.equals(repository)).forEach(all::add);
-        known.put(blob, List.copyOf(all.subList(0, Math.min(all.size(), MOST_HOLDERS))));
+        known.put(blob, List.copyOf(all.subList(0, Math.min(all.size(), MAX_HOLDERS))));
     }
 
     synchronized void remove(Digest blob, String repository) {

@@ -28,10 +28,10 @@ import java.util.function.BiConsumer;
  * <p>The steps run sequentially on the scheduler's threads.
  */
 final class BlobUpload {
-    private static final Duration ENDING = Duration.ofMinutes(10);
-    private static final Duration REQUEST = Duration.ofMinutes(1);
+    private static final Duration COMPLETION_TIMEOUT = Duration.ofMinutes(10);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofMinutes(1);
     /** A connection slower than this, in bytes per second, counts as broken. */
-    private static final int SLOWEST = 32 << 10;
+    private static final int MIN_BYTES_PER_SECOND = 32 << 10;
 
     private static final int CREATED = 201;
     private static final int ACCEPTED = 202;
@@ -53,9 +53,9 @@ final class BlobUpload {
 
     private long furthest;
     /** The number of rejected chunks since the upload last made progress. */
-    private int refusals;
+    private int rejections;
 
-    private final UploadRetries troubles = new UploadRetries();
+    private final UploadRetries retries = new UploadRetries();
 
     /** @param chunkSize in bytes, at least 1; limits both the memory used and the data resent after an interruption */
     BlobUpload(
@@ -75,23 +75,23 @@ final class BlobUpload {
 
     CompletableFuture<Void> run() {
         result.whenComplete((done, failure) -> reading.close());
-        begin();
+        start();
         return result;
     }
 
-    private void begin() {
+    private void start() {
         session = null;
         chunk = ByteBuffer.allocate(0);
-        moved(0);
+        setOffset(0);
         HttpRequest.Builder request = HttpRequest.newBuilder(endpoint.uri(repository + "/blobs/uploads/"))
                 .POST(BodyPublishers.noBody());
         send(request, ACCEPTED, "begin to upload", (reply, failure) -> {
             if (failure != null) {
-                trouble(failure, this::begin);
+                retryOrFail(failure, this::start);
             } else {
                 session = location(reply);
-                chunkSize = Math.max(chunkSize, UploadRange.least(reply));
-                if (endpoint.takesChunks() || blob.size() <= chunkSize) {
+                chunkSize = Math.max(chunkSize, UploadRange.minChunkSize(reply));
+                if (endpoint.supportsChunks() || blob.size() <= chunkSize) {
                     readFrom(0);
                 } else {
                     sendWhole();
@@ -101,15 +101,15 @@ final class BlobUpload {
     }
 
     /** Records the number of bytes that the registry has received. */
-    private void moved(long arrived) {
+    private void setOffset(long arrived) {
         if (arrived != offset) {
             listener.arrived(arrived - offset);
         }
         offset = arrived;
         if (arrived > furthest) {
             furthest = arrived;
-            refusals = 0;
-            troubles.over();
+            rejections = 0;
+            retries.reset();
         }
     }
 
@@ -118,15 +118,15 @@ final class BlobUpload {
             if (failure != null) {
                 fail(failure);
             } else {
-                readOn();
+                readChunk();
             }
         });
     }
 
-    private void readOn() {
+    private void readChunk() {
         reading.next(chunkSize).whenComplete((bytes, failure) -> {
             if (failure != null) {
-                unread(Causes.of(failure));
+                onReadFailure(Causes.of(failure));
                 return;
             }
             chunk = bytes;
@@ -138,9 +138,9 @@ final class BlobUpload {
         });
     }
 
-    private void unread(Throwable why) {
+    private void onReadFailure(Throwable cause) {
         String advice = "nothing was written; the copy it was read from is damaged";
-        fail(why instanceof WrongBytesException ? unexpected(why.getMessage(), advice) : why);
+        fail(cause instanceof WrongBytesException ? unexpected(cause.getMessage(), advice) : cause);
     }
 
     private void sendChunk() {
@@ -148,7 +148,7 @@ final class BlobUpload {
             if (offset == blob.size()) {
                 end(chunk);
             } else {
-                readOn();
+                readChunk();
             }
             return;
         }
@@ -156,16 +156,16 @@ final class BlobUpload {
                 .method("PATCH", SlicedBody.body(chunk))
                 .header("Content-Type", "application/octet-stream")
                 .header("Content-Range", offset + "-" + (offset + chunk.remaining() - 1))
-                .timeout(REQUEST.plusSeconds(chunk.remaining() / SLOWEST));
+                .timeout(REQUEST_TIMEOUT.plusSeconds(chunk.remaining() / MIN_BYTES_PER_SECOND));
         send(request, ACCEPTED, "upload", (reply, failure) -> {
             if (failure == null) {
                 session = location(reply);
-                goOnFrom(UploadRange.end(reply, offset + chunk.remaining()));
-            } else if (refusesChunks(failure)) {
-                endpoint.takesNoChunks();
-                begin();
+                resumeFrom(UploadRange.end(reply, offset + chunk.remaining()));
+            } else if (rejectsChunks(failure)) {
+                endpoint.disableChunks();
+                start();
             } else {
-                trouble(failure, this::look);
+                retryOrFail(failure, this::queryOffset);
             }
         });
     }
@@ -175,148 +175,151 @@ final class BlobUpload {
      * MiB, Google's accepts none at all, and Amazon's loses track of the offset. The first chunk cannot have a wrong
      * offset. For a later chunk, a single rejection may only mean an offset mismatch, so the offset is queried first.
      */
-    private boolean refusesChunks(HttpFailure failure) {
+    private boolean rejectsChunks(HttpFailure failure) {
         boolean refused = failure.reason() == Reason.INVALID && failure.status() != TOO_LARGE
                 || failure.reason() == Reason.NOT_FOUND;
         if (!refused) {
             return false;
         }
-        refusals++;
-        return refusals > 1 || offset == 0 && failure.reason() == Reason.INVALID;
+        rejections++;
+        return rejections > 1 || offset == 0 && failure.reason() == Reason.INVALID;
     }
 
     private void sendWhole() {
         StreamedBody body = new StreamedBody(reading, blob.size(), endpoint.scheduler(), listener);
-        HttpRequest.Builder request = ending().PUT(body.publisher()).timeout(ENDING.plusSeconds(blob.size() / SLOWEST));
+        HttpRequest.Builder request = completionRequest()
+                .PUT(body.publisher())
+                .timeout(COMPLETION_TIMEOUT.plusSeconds(blob.size() / MIN_BYTES_PER_SECOND));
         send(request, CREATED, "upload", (reply, failure) -> {
             offset = body.end();
             if (failure == null) {
-                moved(blob.size());
+                setOffset(blob.size());
                 result.complete(null);
             } else {
                 body.idle().thenRun(() -> body.failure()
-                        .ifPresentOrElse(this::unread, () -> trouble(failure, this::lookWhetherThere)));
+                        .ifPresentOrElse(this::onReadFailure, () -> retryOrFail(failure, this::checkBlobExists)));
             }
         });
     }
 
     /** Queries how many bytes have arrived. */
-    private void look() {
+    private void queryOffset() {
         send(HttpRequest.newBuilder(session).GET(), 204, "ask for the upload of", (reply, failure) -> {
             if (failure == null) {
                 session = location(reply);
-                goOnFrom(UploadRange.end(reply, 0));
+                resumeFrom(UploadRange.end(reply, 0));
             } else if (failure.reason() == Reason.NOT_FOUND || failure.reason() == Reason.INVALID) {
-                begin();
+                start();
             } else {
-                trouble(failure, this::look);
+                retryOrFail(failure, this::queryOffset);
             }
         });
     }
 
-    private void goOnFrom(long arrived) {
+    private void resumeFrom(long arrived) {
         long skipped = arrived - offset;
         if (skipped >= 0 && skipped <= chunk.remaining()) {
             chunk.position(chunk.position() + (int) skipped);
-            moved(arrived);
+            setOffset(arrived);
             sendChunk();
         } else if (arrived >= 0 && arrived <= reading.reached()) {
-            moved(arrived);
+            setOffset(arrived);
             readFrom(arrived);
         } else {
-            pause(unexpected("it says that " + arrived + " bytes have arrived", ""), this::begin);
+            pause(unexpected("it says that " + arrived + " bytes have arrived", ""), this::start);
         }
     }
 
     private void end(ByteBuffer rest) {
-        HttpRequest.Builder request = ending().PUT(SlicedBody.body(rest)).timeout(ENDING);
+        HttpRequest.Builder request =
+                completionRequest().PUT(SlicedBody.body(rest)).timeout(COMPLETION_TIMEOUT);
         send(request, CREATED, "end the upload of", (reply, failure) -> {
             if (failure == null) {
-                moved(blob.size());
+                setOffset(blob.size());
                 result.complete(null);
             } else {
-                trouble(failure, this::lookWhetherThere);
+                retryOrFail(failure, this::checkBlobExists);
             }
         });
     }
 
-    private HttpRequest.Builder ending() {
+    private HttpRequest.Builder completionRequest() {
         String query = session.getRawQuery() == null ? "?" : "&";
         return HttpRequest.newBuilder(URI.create(session + query + "digest=" + blob.digest()))
                 .header("Content-Type", "application/octet-stream");
     }
 
     /** Checks whether the blob exists, because a request that failed may still have been executed. */
-    private void lookWhetherThere() {
+    private void checkBlobExists() {
         HttpRequest.Builder request = HttpRequest.newBuilder(endpoint.uri(repository + "/blobs/" + blob.digest()))
                 .method("HEAD", BodyPublishers.noBody());
         send(request, 200, "look for", (reply, failure) -> {
             if (failure == null) {
-                moved(blob.size());
+                setOffset(blob.size());
                 result.complete(null);
             } else if (failure.reason() == Reason.NOT_FOUND) {
-                if (endpoint.takesChunks()) {
-                    look();
+                if (endpoint.supportsChunks()) {
+                    queryOffset();
                 } else {
-                    begin();
+                    start();
                 }
             } else {
-                trouble(failure, this::lookWhetherThere);
+                retryOrFail(failure, this::checkBlobExists);
             }
         });
     }
 
     /** Continues with {@code next} after a delay if the failure is recoverable; otherwise fails the upload. */
-    private void trouble(HttpFailure failure, Runnable next) {
+    private void retryOrFail(HttpFailure failure, Runnable next) {
         boolean sessionLost = session != null && (failure.reason() == Reason.NOT_FOUND || failure.status() == 416);
         if (failure.passing() || sessionLost) {
             pause(failure, next);
         } else {
-            fail(UploadRetries.words(failure, repository));
+            fail(UploadRetries.withReadOnlyAdvice(failure, repository));
         }
     }
 
-    private void pause(HttpFailure why, Runnable next) {
-        Optional<Duration> pause = troubles.pause(why);
+    private void pause(HttpFailure cause, Runnable next) {
+        Optional<Duration> pause = retries.nextDelay(cause);
         if (pause.isEmpty()) {
-            fail(why);
+            fail(cause);
         } else {
-            endpoint.tell(why);
+            endpoint.reportRetry(cause);
             endpoint.scheduler().after(pause.get(), next);
         }
     }
 
-    private void fail(Throwable why) {
-        result.completeExceptionally(why);
-        over();
+    private void fail(Throwable cause) {
+        result.completeExceptionally(cause);
+        cleanUpIfDone();
     }
 
     /**
      * Whether the upload was cancelled or has failed. If so, deletes the session, so that the registry can discard the
      * partial data.
      */
-    private boolean over() {
+    private boolean cleanUpIfDone() {
         if (!result.isDone()) {
             return false;
         }
         if (session != null) {
             HttpRequest.Builder request = HttpRequest.newBuilder(session).DELETE();
             session = null;
-            String doing = "give up an upload to " + repository;
+            String action = "give up an upload to " + repository;
             // Ignore the result, because registries delete abandoned uploads after some days.
-            endpoint.sendOnce(TokenScope.push(repository), doing, request, status -> true);
+            endpoint.sendOnce(TokenScope.push(repository), action, request, status -> true);
         }
         return true;
     }
 
     private void send(HttpRequest.Builder request, int wanted, String verb, BiConsumer<HttpAnswer, HttpFailure> then) {
-        if (over()) {
+        if (cleanUpIfDone()) {
             return;
         }
-        String doing = verb + " blob " + blob.digest() + " of " + repository;
-        endpoint.sendOnce(TokenScope.push(repository), doing, request, status -> status == wanted)
+        String action = verb + " blob " + blob.digest() + " of " + repository;
+        endpoint.sendOnce(TokenScope.push(repository), action, request, status -> status == wanted)
                 .whenComplete((reply, failure) -> {
-                    if (over()) {
+                    if (cleanUpIfDone()) {
                         return;
                     }
                     HttpFailure refused =
@@ -351,8 +354,8 @@ final class BlobUpload {
         }
     }
 
-    private HttpFailure unexpected(String what, String advice) {
-        String doing = "upload blob " + blob.digest() + " of " + repository;
-        return HttpFailure.unexpected(endpoint.caller().system(), doing, what, advice);
+    private HttpFailure unexpected(String problem, String advice) {
+        String action = "upload blob " + blob.digest() + " of " + repository;
+        return HttpFailure.unexpected(endpoint.caller().system(), action, problem, advice);
     }
 }

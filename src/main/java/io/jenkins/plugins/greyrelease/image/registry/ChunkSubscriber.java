@@ -20,12 +20,12 @@ import java.util.concurrent.Flow.Subscription;
 final class ChunkSubscriber implements Subscriber<List<ByteBuffer>> {
     private final Executor executor;
     private final int ahead;
-    private final ArrayDeque<ByteBuffer> held = new ArrayDeque<>();
+    private final ArrayDeque<ByteBuffer> buffers = new ArrayDeque<>();
     private Subscription subscription;
     private long skip;
     private long bytes;
     private long received;
-    private boolean asked;
+    private boolean requested;
     private boolean ended;
     private Throwable failure;
     private int wanted;
@@ -45,27 +45,27 @@ final class ChunkSubscriber implements Subscriber<List<ByteBuffer>> {
      * Returns the requested number of bytes, or fewer at the end of the body or before a transport failure, see
      * {@link #failure}. Fails if the transport has failed and no bytes are left.
      */
-    CompletableFuture<ByteBuffer> next(int most) {
+    CompletableFuture<ByteBuffer> next(int maxBytes) {
         CompletableFuture<ByteBuffer> chunk = new CompletableFuture<>();
         synchronized (this) {
             if (waiting != null) {
                 throw new IllegalStateException("one chunk is still waited for");
             }
             waiting = chunk;
-            wanted = most;
+            wanted = maxBytes;
         }
         settle();
         return chunk;
     }
 
     /** Cancels the response, and fails a pending read with this exception. */
-    void abort(Throwable why) {
+    void abort(Throwable cause) {
         Subscription open;
         synchronized (this) {
             open = ended ? null : subscription;
             ended = true;
-            failure = failure == null ? why : failure;
-            held.clear();
+            failure = failure == null ? cause : failure;
+            buffers.clear();
             bytes = 0;
         }
         if (open != null) {
@@ -96,7 +96,7 @@ final class ChunkSubscriber implements Subscriber<List<ByteBuffer>> {
     @Override
     public void onNext(List<ByteBuffer> items) {
         synchronized (this) {
-            asked = false;
+            requested = false;
             if (!ended) {
                 for (ByteBuffer item : items) {
                     hold(item);
@@ -116,7 +116,7 @@ final class ChunkSubscriber implements Subscriber<List<ByteBuffer>> {
         int left = (int) Math.min(skip, item.remaining());
         item.position(item.position() + left);
         skip -= left;
-        held.add(item);
+        buffers.add(item);
         bytes += item.remaining();
     }
 
@@ -151,8 +151,8 @@ final class ChunkSubscriber implements Subscriber<List<ByteBuffer>> {
                 failed = bytes == 0 ? failure : null;
                 chunk = failed == null ? take() : null;
             }
-            if (!ended && !asked && subscription != null && bytes < (waiting == null ? 0 : wanted) + ahead) {
-                asked = true;
+            if (!ended && !requested && subscription != null && bytes < (waiting == null ? 0 : wanted) + ahead) {
+                requested = true;
                 more = subscription;
             }
         }
@@ -172,12 +172,12 @@ final class ChunkSubscriber implements Subscriber<List<ByteBuffer>> {
         byte[] chunk = new byte[(int) Math.min(wanted, bytes)];
         int filled = 0;
         while (filled < chunk.length) {
-            ByteBuffer first = held.element();
+            ByteBuffer first = buffers.element();
             int part = Math.min(first.remaining(), chunk.length - filled);
             first.get(chunk, filled, part);
             filled += part;
             if (!first.hasRemaining()) {
-                held.remove();
+                buffers.remove();
             }
         }
         bytes -= chunk.length;

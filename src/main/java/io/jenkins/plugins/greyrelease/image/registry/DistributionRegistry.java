@@ -42,14 +42,14 @@ public final class DistributionRegistry implements Registry {
      * The default chunk size in bytes. At most one chunk is resent after an interruption, and each upload holds two in
      * memory.
      */
-    public static final int USUAL_CHUNK = 8 << 20;
+    public static final int DEFAULT_CHUNK_SIZE = 8 << 20;
 
     private static final IntPredicate OK_OR_NOT_FOUND = status -> status == 200 || status == 404;
     /**
      * The failures with which a registry declines a mount. If there is a real problem, the upload that follows reports
      * it.
      */
-    private static final Set<Reason> REFUSALS =
+    private static final Set<Reason> MOUNT_REJECTIONS =
             EnumSet.of(Reason.UNAUTHORIZED, Reason.FORBIDDEN, Reason.NOT_FOUND, Reason.INVALID);
 
     private static final int OK = 200;
@@ -69,7 +69,7 @@ public final class DistributionRegistry implements Registry {
      * @param login supplies the credentials for each use; must not block for long
      */
     public DistributionRegistry(String name, URI url, Supplier<ServiceLogin> login, RetryingClient client) {
-        this(name, url, login, client, USUAL_CHUNK);
+        this(name, url, login, client, DEFAULT_CHUNK_SIZE);
     }
 
     /** Creates a client with a custom chunk size in bytes, at least 1. */
@@ -98,8 +98,8 @@ public final class DistributionRegistry implements Registry {
     }
 
     @Override
-    public Registry telling(Consumer<String> listener) {
-        return new DistributionRegistry(name, endpoint.telling(listener), chunkSize, uploads, holders);
+    public Registry withRetryListener(Consumer<String> listener) {
+        return new DistributionRegistry(name, endpoint.withRetryListener(listener), chunkSize, uploads, holders);
     }
 
     @Override
@@ -133,9 +133,9 @@ public final class DistributionRegistry implements Registry {
 
     @Override
     public CompletableFuture<Optional<Descriptor>> resolve(String repository, String reference) {
-        String doing = "look for " + shown(repository, reference);
+        String action = "look for " + imageName(repository, reference);
         HttpRequest.Builder request = manifestRequest(repository, reference).method("HEAD", BodyPublishers.noBody());
-        return endpoint.send(TokenScope.pull(repository), doing, request, OK_OR_NOT_FOUND)
+        return endpoint.send(TokenScope.pull(repository), action, request, OK_OR_NOT_FOUND)
                 .thenCompose(reply -> reply.status() == OK
                         ? described(repository, reference, reply)
                         : CompletableFuture.completedFuture(Optional.empty()))
@@ -151,10 +151,10 @@ public final class DistributionRegistry implements Registry {
             if (!isBarred(failure)) {
                 return CompletableFuture.failedFuture(failure);
             }
-            String why = HttpFailure.in(failure).orElseThrow().answer();
+            String reason = HttpFailure.in(failure).orElseThrow().answer();
             return new HarborArtifacts(endpoint)
                     .digest(repository, reference)
-                    .thenApply(found -> found.map(digest -> new Stored(digest, Optional.of(why))));
+                    .thenApply(found -> found.map(digest -> new Stored(digest, Optional.of(reason))));
         });
     }
 
@@ -174,19 +174,19 @@ public final class DistributionRegistry implements Registry {
 
     @Override
     public CompletableFuture<Manifest> manifest(String repository, String reference) {
-        String doing = "read " + shown(repository, reference);
+        String action = "read " + imageName(repository, reference);
         HttpRequest.Builder request = manifestRequest(repository, reference).GET();
-        return endpoint.send(TokenScope.pull(repository), doing, request, status -> status == OK)
+        return endpoint.send(TokenScope.pull(repository), action, request, status -> status == OK)
                 .thenApply(reply -> ImageManifests.read(reply, reference));
     }
 
     @Override
     public CompletableFuture<Void> put(String repository, String reference, Manifest manifest) {
-        String doing = "write " + shown(repository, reference);
+        String action = "write " + imageName(repository, reference);
         HttpRequest.Builder request = HttpRequest.newBuilder(manifestUri(repository, reference))
                 .header("Content-Type", manifest.mediaType())
                 .PUT(BodyPublishers.ofByteArray(manifest.bytes()));
-        return endpoint.send(TokenScope.push(repository), doing, request, status -> status == CREATED)
+        return endpoint.send(TokenScope.push(repository), action, request, status -> status == CREATED)
                 .thenCompose(reply -> {
                     String digest = reply.header("Docker-Content-Digest")
                             .orElse(manifest.digest().toString());
@@ -222,19 +222,19 @@ public final class DistributionRegistry implements Registry {
 
     @Override
     public CompletableFuture<Boolean> mount(String repository, Digest blob, String from) {
-        String doing = "mount blob " + blob + " of " + from + " in " + repository;
+        String action = "mount blob " + blob + " of " + from + " in " + repository;
         URI uri = endpoint.uri(repository + "/blobs/uploads/?mount=" + blob + "&from=" + from);
         HttpRequest.Builder request = HttpRequest.newBuilder(uri).POST(BodyPublishers.noBody());
         return endpoint.send(
                         TokenScope.push(repository).mounting(from),
-                        doing,
+                        action,
                         request,
                         status -> status == CREATED || status == ACCEPTED)
                 .thenCompose(reply -> reply.status() == CREATED
                         ? CompletableFuture.completedFuture(true)
-                        : forget(repository, reply).thenApply(done -> false))
+                        : cancelUpload(repository, reply).thenApply(done -> false))
                 .exceptionally(failure -> {
-                    if (Causes.of(failure) instanceof HttpFailure http && REFUSALS.contains(http.reason())) {
+                    if (Causes.of(failure) instanceof HttpFailure http && MOUNT_REJECTIONS.contains(http.reason())) {
                         return false;
                     }
                     throw new CompletionException(failure);
@@ -242,7 +242,7 @@ public final class DistributionRegistry implements Registry {
     }
 
     /** Deletes the upload session that a declined mount opens. A failure to delete it is harmless. */
-    private CompletableFuture<Void> forget(String repository, HttpAnswer refused) {
+    private CompletableFuture<Void> cancelUpload(String repository, HttpAnswer refused) {
         Optional<String> location = refused.header("Location");
         if (location.isEmpty()) {
             return CompletableFuture.completedFuture(null);
@@ -281,8 +281,8 @@ public final class DistributionRegistry implements Registry {
 
     @Override
     public CompletableFuture<List<String>> tags(String repository) {
-        String doing = "list the tags of " + repository;
-        return new LinkedPages(endpoint, repository, doing, "application/json", OK_OR_NOT_FOUND)
+        String action = "list the tags of " + repository;
+        return new LinkedPages(endpoint, repository, action, "application/json", OK_OR_NOT_FOUND)
                 .from(endpoint.uri(repository + "/tags/list?n=1000"))
                 .thenApply(pages -> pages.stream()
                         .filter(page -> page.status() == OK)
@@ -305,7 +305,7 @@ public final class DistributionRegistry implements Registry {
         return endpoint.uri(repository + "/manifests/" + reference);
     }
 
-    private static String shown(String repository, String reference) {
+    private static String imageName(String repository, String reference) {
         return repository + (Digest.is(reference) ? "@" : ":") + reference;
     }
 }

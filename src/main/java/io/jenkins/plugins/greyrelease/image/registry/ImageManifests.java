@@ -29,7 +29,7 @@ final class ImageManifests {
         String type = type(reply);
         if (Digest.is(reference)) {
             Digest wanted = Digest.of(reference);
-            MessageDigest computed = wanted.computation();
+            MessageDigest computed = wanted.newMessageDigest();
             computed.update(reply.bytes());
             if (!wanted.equalTo(computed)) {
                 throw reply.unexpected("what it has under this digest has another one");

@@ -13,33 +13,35 @@ import java.util.regex.Pattern;
 /** Reads a paginated list of a repository by following the {@code Link} headers. */
 final class LinkedPages {
     private static final Pattern NEXT = Pattern.compile("<([^>]*)>\\s*;[^,]*\\brel=\"?next\"?");
-    private static final int MOST_PAGES = 1000;
+    private static final int MAX_PAGES = 1000;
 
     private final RegistryRequests endpoint;
     private final String repository;
-    private final String doing;
+    private final String action;
     private final String accept;
-    private final IntPredicate fine;
+    private final IntPredicate expectedStatus;
     private final List<HttpAnswer> pages = new ArrayList<>();
 
     /**
-     * @param doing the action, for error messages
+     * @param action the action, for error messages
      * @param accept the value of the Accept header
-     * @param fine the expected statuses
+     * @param expectedStatus the expected statuses
      */
-    LinkedPages(RegistryRequests endpoint, String repository, String doing, String accept, IntPredicate fine) {
+    LinkedPages(
+            RegistryRequests endpoint, String repository, String action, String accept, IntPredicate expectedStatus) {
         this.endpoint = endpoint;
         this.repository = repository;
-        this.doing = doing;
+        this.action = action;
         this.accept = accept;
-        this.fine = fine;
+        this.expectedStatus = expectedStatus;
     }
 
     /** Reads all pages; there is at least one. Must be called only once. */
     CompletableFuture<List<HttpAnswer>> from(URI uri) {
         HttpRequest.Builder request =
                 HttpRequest.newBuilder(uri).header("Accept", accept).GET();
-        return endpoint.send(TokenScope.pull(repository), doing, request, fine).thenCompose(this::next);
+        return endpoint.send(TokenScope.pull(repository), action, request, expectedStatus)
+                .thenCompose(this::next);
     }
 
     private CompletableFuture<List<HttpAnswer>> next(HttpAnswer page) {
@@ -48,8 +50,8 @@ final class LinkedPages {
         if (!link.find()) {
             return CompletableFuture.completedFuture(pages);
         }
-        if (pages.size() == MOST_PAGES) {
-            throw page.unexpected("it links " + MOST_PAGES + " pages, and one more");
+        if (pages.size() == MAX_PAGES) {
+            throw page.unexpected("it links " + MAX_PAGES + " pages, and one more");
         }
         return from(page.uri().resolve(link.group(1)));
     }

@@ -30,13 +30,13 @@ public final class LiveRegistries {
     /**
      * The limit of concurrent blob uploads across all runs: twice that of one {@code harborSync}, or 300 MiB of memory.
      */
-    static final int UPLOADS = 24;
+    static final int MAX_UPLOADS = 24;
 
     private final TrustingClients clients;
     private final Function<RegistrySpec, ServiceLogin> logins;
     private Map<RegistrySpec, Registries.Member> opened = Map.of();
     private final Map<String, Registry> others = new TreeMap<>();
-    private final Limiter uploads = new Limiter(UPLOADS);
+    private final Limiter uploads = new Limiter(MAX_UPLOADS);
     private final FileTrees trees = new FileTrees();
 
     /**
@@ -57,10 +57,10 @@ public final class LiveRegistries {
     /**
      * The clients for the current configuration.
      *
-     * @param byWay other connection settings, such as a proxy; if they change, all clients are recreated
+     * @param connectionSettings other connection settings, such as a proxy; if they change, all clients are recreated
      */
-    public synchronized Registries of(List<RegistrySpec> specs, Object byWay) {
-        if (clients.forgotten(byWay)) {
+    public synchronized Registries of(List<RegistrySpec> specs, Object connectionSettings) {
+        if (clients.clearIfChanged(connectionSettings)) {
             opened = Map.of();
             others.clear();
         }
@@ -102,7 +102,8 @@ public final class LiveRegistries {
             return logins.apply(spec);
         };
         RegistryRequests endpoint = new RegistryRequests(URI.create(spec.address()), caller, login);
-        Registry registry = new DistributionRegistry(spec.name(), endpoint, DistributionRegistry.USUAL_CHUNK, uploads);
+        Registry registry =
+                new DistributionRegistry(spec.name(), endpoint, DistributionRegistry.DEFAULT_CHUNK_SIZE, uploads);
         return new Registries.Member(spec, registry, caller.client(), login);
     }
 }

@@ -32,9 +32,9 @@ record ReferrersList(RegistryRequests endpoint, Registry registry) {
 
     /** All referrers of a manifest, including a cosign signature that is found by its tag. */
     CompletableFuture<List<Referrer>> of(String repository, Digest subject) {
-        String doing = "look for what refers to " + repository + "@" + subject;
+        String action = "look for what refers to " + repository + "@" + subject;
         LinkedPages pages = new LinkedPages(
-                endpoint, repository, doing, MediaTypes.OCI_INDEX, status -> status == OK || NO_API.contains(status));
+                endpoint, repository, action, MediaTypes.OCI_INDEX, status -> status == OK || NO_API.contains(status));
         return pages.from(endpoint.uri(repository + "/referrers/" + subject))
                 .thenCompose(answers -> isList(answers.get(0))
                         ? CompletableFuture.completedFuture(answers)
@@ -57,8 +57,9 @@ record ReferrersList(RegistryRequests endpoint, Registry registry) {
         HttpRequest.Builder request = HttpRequest.newBuilder(endpoint.uri(repository + "/manifests/" + tag))
                 .header("Accept", MediaTypes.OCI_INDEX)
                 .GET();
-        String doing = "read " + repository + ":" + tag;
-        return endpoint.send(TokenScope.pull(repository), doing, request, status -> status == OK || status == NOT_FOUND)
+        String action = "read " + repository + ":" + tag;
+        return endpoint.send(
+                        TokenScope.pull(repository), action, request, status -> status == OK || status == NOT_FOUND)
                 .thenApply(answer -> Optional.of(answer).filter(each -> each.status() == OK));
     }
 
@@ -75,10 +76,10 @@ record ReferrersList(RegistryRequests endpoint, Registry registry) {
                         .unexpected("the tag stands for something else than a list of what refers to " + subject);
             }
             ObjectNode list = before.map(answer -> (ObjectNode) answer.json()).orElseGet(ReferrersList::empty);
-            boolean there = before.stream()
+            boolean isListed = before.stream()
                     .flatMap(answer -> ImageManifests.referrers(answer).stream())
                     .anyMatch(each -> each.descriptor().digest().equals(manifest.digest()));
-            if (there) {
+            if (isListed) {
                 return CompletableFuture.completedFuture(null);
             }
             ObjectNode entry = list.withArray("manifests")

@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
 /** Sends authenticated requests to one registry. Thread-safe. */
 final class RegistryRequests {
     private static final int UNAUTHORIZED = 401;
-    private static final int HOPS = 5;
+    private static final int MAX_REDIRECTS = 5;
     private static final Pattern IN_REPOSITORY =
             Pattern.compile(".*/v2/(.+?)/(?:manifests|blobs|tags|referrers)/[^/]+");
 
@@ -45,7 +45,7 @@ final class RegistryRequests {
         this.caller = caller;
         this.once = caller.once();
         this.authorizer = new Authorizer(caller, "https".equals(base.getScheme()), login);
-        this.listener = why -> {};
+        this.listener = cause -> {};
         this.chunksRefused = new AtomicBoolean();
     }
 
@@ -59,13 +59,13 @@ final class RegistryRequests {
     }
 
     /** Returns a copy that shares the tokens and reports retries to a listener. */
-    RegistryRequests telling(Consumer<String> other) {
+    RegistryRequests withRetryListener(Consumer<String> other) {
         return new RegistryRequests(this, other);
     }
 
     /** Reports a retry that the caller makes itself, rather than the HTTP client. */
-    void tell(HttpFailure why) {
-        listener.accept((why.status() == 0 ? "" : why.status() + " ") + why.answer());
+    void reportRetry(HttpFailure cause) {
+        listener.accept((cause.status() == 0 ? "" : cause.status() + " ") + cause.answer());
     }
 
     HttpCaller caller() {
@@ -87,12 +87,13 @@ final class RegistryRequests {
     }
 
     /** Sends a request to another API of the server, with the account's credentials instead of a registry token. */
-    CompletableFuture<HttpAnswer> sendAsAccount(String doing, HttpRequest.Builder request, IntPredicate fine) {
-        return caller.send(doing, with(request, authorizer.account()), fine);
+    CompletableFuture<HttpAnswer> sendAsAccount(
+            String action, HttpRequest.Builder request, IntPredicate expectedStatus) {
+        return caller.send(action, with(request, authorizer.account()), expectedStatus);
     }
 
     /** Whether a URL belongs to the registry itself, so that credentials may be sent to it. */
-    boolean own(URI uri) {
+    boolean isOwn(URI uri) {
         return base.getScheme().equals(uri.getScheme())
                 && base.getHost().equalsIgnoreCase(uri.getHost())
                 && port(base) == port(uri);
@@ -104,12 +105,12 @@ final class RegistryRequests {
     }
 
     /** Whether the registry supports chunked uploads. True until it has rejected a chunk. */
-    boolean takesChunks() {
+    boolean supportsChunks() {
         return !chunksRefused.get();
     }
 
     /** Disables chunked uploads. */
-    void takesNoChunks() {
+    void disableChunks() {
         chunksRefused.set(true);
     }
 
@@ -122,26 +123,27 @@ final class RegistryRequests {
      * Sends a request. A read follows redirects within the registry: for example, Harbor's proxy caches of Docker Hub
      * redirect {@code hub/nginx} to {@code hub/library/nginx}.
      */
-    CompletableFuture<HttpAnswer> send(TokenScope scope, String doing, HttpRequest.Builder request, IntPredicate fine) {
-        return send(scope, doing, request, fine, HOPS);
+    CompletableFuture<HttpAnswer> send(
+            TokenScope scope, String action, HttpRequest.Builder request, IntPredicate expectedStatus) {
+        return send(scope, action, request, expectedStatus, MAX_REDIRECTS);
     }
 
     private CompletableFuture<HttpAnswer> send(
-            TokenScope scope, String doing, HttpRequest.Builder request, IntPredicate fine, int hops) {
+            TokenScope scope, String action, HttpRequest.Builder request, IntPredicate expectedStatus, int hops) {
         boolean reads = Set.of("GET", "HEAD").contains(request.copy().build().method());
-        IntPredicate answered = status -> fine.test(status) || reads && status / 100 == 3;
-        return authorized(scope, doing, request, ready -> caller.send(doing, ready, answered))
+        IntPredicate accepted = status -> expectedStatus.test(status) || reads && status / 100 == 3;
+        return authorized(scope, action, request, ready -> caller.send(action, ready, accepted))
                 .thenCompose(answer -> {
-                    Optional<URI> next = answer.status() / 100 == 3 ? moved(answer) : Optional.empty();
+                    Optional<URI> next = answer.status() / 100 == 3 ? redirectTarget(answer) : Optional.empty();
                     if (next.isPresent() && hops > 0) {
                         return send(
-                                reading(next.get(), scope),
-                                doing,
+                                readScope(next.get(), scope),
+                                action,
                                 request.copy().uri(next.get()),
-                                fine,
+                                expectedStatus,
                                 hops - 1);
                     }
-                    if (!fine.test(answer.status())) {
+                    if (!expectedStatus.test(answer.status())) {
                         throw answer.unexpected("it sends us elsewhere, which is not where images are");
                     }
                     return CompletableFuture.completedFuture(answer);
@@ -149,16 +151,16 @@ final class RegistryRequests {
     }
 
     /** The target of a redirect, if it is within this registry. */
-    private Optional<URI> moved(HttpAnswer answer) {
+    private Optional<URI> redirectTarget(HttpAnswer answer) {
         try {
-            return answer.header("Location").map(answer.uri()::resolve).filter(this::own);
+            return answer.header("Location").map(answer.uri()::resolve).filter(this::isOwn);
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
     }
 
     /** The token scope that is needed to read this URL of the registry. */
-    TokenScope reading(URI uri, TokenScope otherwise) {
+    TokenScope readScope(URI uri, TokenScope otherwise) {
         Matcher repository = IN_REPOSITORY.matcher(uri.getPath());
         return repository.matches() ? TokenScope.pull(repository.group(1)) : otherwise;
     }
@@ -167,8 +169,8 @@ final class RegistryRequests {
      * Sends a request without retries, for requests that append data and must not be repeated after an interruption.
      */
     CompletableFuture<HttpAnswer> sendOnce(
-            TokenScope scope, String doing, HttpRequest.Builder request, IntPredicate fine) {
-        return authorized(scope, doing, request, ready -> once.send(doing, ready, fine));
+            TokenScope scope, String action, HttpRequest.Builder request, IntPredicate expectedStatus) {
+        return authorized(scope, action, request, ready -> once.send(action, ready, expectedStatus));
     }
 
     /**
@@ -177,10 +179,10 @@ final class RegistryRequests {
      */
     <R> CompletableFuture<R> authorized(
             TokenScope scope,
-            String doing,
+            String action,
             HttpRequest.Builder request,
             Function<HttpRequest, CompletableFuture<R>> call) {
-        if (!own(request.copy().build().uri())) {
+        if (!isOwn(request.copy().build().uri())) {
             return call.apply(request.build());
         }
         return authorizer
@@ -188,27 +190,27 @@ final class RegistryRequests {
                 .thenCompose(header -> call.apply(with(request, header))
                         .handle((answer, failure) -> failure == null
                                 ? CompletableFuture.completedFuture(answer)
-                                : again(scope, request, call, header, failure))
+                                : retryWithNewHeader(scope, request, call, header, failure))
                         .thenCompose(Function.identity()))
                 .exceptionally(failure -> {
-                    throw new CompletionException(inWordsOf(scope, doing, failure));
+                    throw new CompletionException(withPermissionAdvice(scope, action, failure));
                 });
     }
 
-    private <R> CompletableFuture<R> again(
+    private <R> CompletableFuture<R> retryWithNewHeader(
             TokenScope scope,
             HttpRequest.Builder request,
             Function<HttpRequest, CompletableFuture<R>> call,
             Optional<String> used,
             Throwable failure) {
-        HttpFailure refusal = HttpFailure.in(failure).orElse(null);
-        if (refusal == null || refusal.status() != UNAUTHORIZED) {
+        HttpFailure rejection = HttpFailure.in(failure).orElse(null);
+        if (rejection == null || rejection.status() != UNAUTHORIZED) {
             return CompletableFuture.failedFuture(failure);
         }
         return authorizer
-                .afterRefusal(caller, scope, refusal.challenges(), used)
+                .afterRejection(caller, scope, rejection.challenges(), used)
                 .thenCompose(fresh -> fresh.isEmpty()
-                        ? CompletableFuture.failedFuture(refusal)
+                        ? CompletableFuture.failedFuture(rejection)
                         : call.apply(with(request, fresh)).exceptionally(second -> {
                             throw new CompletionException(HttpFailure.in(second)
                                     .map(each -> afterToken(each, fresh.get()))
@@ -220,21 +222,22 @@ final class RegistryRequests {
      * Converts a 401 for a freshly issued token to a permission error. Registries return 401, not 403, if the account
      * lacks a permission.
      */
-    private Throwable afterToken(HttpFailure refusal, String header) {
-        return refusal.reason() == Reason.UNAUTHORIZED && header.startsWith("Bearer ")
-                ? new HttpFailure(caller.system(), "", Reason.FORBIDDEN, refusal.status(), refusal.answer(), "")
-                : refusal;
+    private Throwable afterToken(HttpFailure rejection, String header) {
+        return rejection.reason() == Reason.UNAUTHORIZED && header.startsWith("Bearer ")
+                ? new HttpFailure(caller.system(), "", Reason.FORBIDDEN, rejection.status(), rejection.answer(), "")
+                : rejection;
     }
 
-    private Throwable inWordsOf(TokenScope scope, String doing, Throwable failure) {
-        HttpFailure refusal = HttpFailure.in(failure).orElse(null);
-        if (refusal == null || refusal.reason() != Reason.FORBIDDEN) {
-            return refusal == null ? failure : refusal;
+    private Throwable withPermissionAdvice(TokenScope scope, String action, Throwable failure) {
+        HttpFailure rejection = HttpFailure.in(failure).orElse(null);
+        if (rejection == null || rejection.reason() != Reason.FORBIDDEN) {
+            return rejection == null ? failure : rejection;
         }
         String advice = authorizer.anonymous()
-                ? "configure credentials for " + caller.system() + " that may " + scope.shown()
-                : "give the account that is configured for " + caller.system() + " the right to " + scope.shown();
-        return new HttpFailure(caller.system(), doing, Reason.FORBIDDEN, refusal.status(), refusal.answer(), advice);
+                ? "configure credentials for " + caller.system() + " that may " + scope.describe()
+                : "give the account that is configured for " + caller.system() + " the right to " + scope.describe();
+        return new HttpFailure(
+                caller.system(), action, Reason.FORBIDDEN, rejection.status(), rejection.answer(), advice);
     }
 
     private static HttpRequest with(HttpRequest.Builder request, Optional<String> header) {

@@ -23,8 +23,8 @@ import java.util.concurrent.Flow.Publisher;
 record RemoteBlob(RegistryRequests endpoint, String repository, Digest blob) implements BlobSource {
     private static final int OK = 200;
     private static final int PARTIAL = 206;
-    private static final int HOPS = 5;
-    private static final int AHEAD = 4 << 20;
+    private static final int MAX_REDIRECTS = 5;
+    private static final int READ_AHEAD_BYTES = 4 << 20;
 
     @Override
     public CompletableFuture<BlobReader> open(long from) {
@@ -33,15 +33,15 @@ record RemoteBlob(RegistryRequests endpoint, String repository, Digest blob) imp
 
     /** Requests the bytes from this offset to the end. */
     CompletableFuture<ChunkSubscriber> connect(long from) {
-        return get(endpoint.uri(repository + "/blobs/" + blob), from, HOPS);
+        return get(endpoint.uri(repository + "/blobs/" + blob), from, MAX_REDIRECTS);
     }
 
     /** Converts the exception of an interrupted response. */
     HttpFailure broken(Throwable failure) {
-        return endpoint.caller().broken(doing(), endpoint.uri(repository), failure);
+        return endpoint.caller().broken(action(), endpoint.uri(repository), failure);
     }
 
-    private String doing() {
+    private String action() {
         return "read blob " + blob + " of " + repository;
     }
 
@@ -51,16 +51,16 @@ record RemoteBlob(RegistryRequests endpoint, String repository, Digest blob) imp
             request.header("Range", "bytes=" + from + "-");
         }
         return endpoint.authorized(
-                        endpoint.reading(uri, TokenScope.pull(repository)),
-                        doing(),
+                        endpoint.readScope(uri, TokenScope.pull(repository)),
+                        action(),
                         request,
-                        ready -> endpoint.caller().stream(doing(), ready, RemoteBlob::answered, body()))
+                        ready -> endpoint.caller().stream(action(), ready, RemoteBlob::isExpectedStatus, body()))
                 .thenCompose(response -> response.statusCode() / 100 == 3
-                        ? elsewhere(response, from, hops)
+                        ? followRedirect(response, from, hops)
                         : CompletableFuture.completedFuture(chunks(response, from)));
     }
 
-    private static boolean answered(int status) {
+    private static boolean isExpectedStatus(int status) {
         return status == OK || status == PARTIAL || status / 100 == 3;
     }
 
@@ -73,7 +73,7 @@ record RemoteBlob(RegistryRequests endpoint, String repository, Digest blob) imp
         };
     }
 
-    private CompletableFuture<ChunkSubscriber> elsewhere(HttpResponse<?> response, long from, int hops) {
+    private CompletableFuture<ChunkSubscriber> followRedirect(HttpResponse<?> response, long from, int hops) {
         String location = response.headers().firstValue("Location").orElse("");
         URI next;
         try {
@@ -95,20 +95,20 @@ record RemoteBlob(RegistryRequests endpoint, String repository, Digest blob) imp
         String range = response.headers().firstValue("Content-Range").orElse("");
         if (partial && !range.startsWith("bytes " + from + "-")) {
             // Cancel the unused body to release its connection.
-            ChunkSubscriber nobody = new ChunkSubscriber(endpoint.scheduler(), 0, 0);
-            nobody.abort(new IOException("not what was asked for"));
-            response.body().subscribe(nobody);
+            ChunkSubscriber discard = new ChunkSubscriber(endpoint.scheduler(), 0, 0);
+            discard.abort(new IOException("not what was asked for"));
+            response.body().subscribe(discard);
             throw unexpected(response, "bytes from " + from + " on were asked for, and it answers '" + range + "'");
         }
-        ChunkSubscriber chunks = new ChunkSubscriber(endpoint.scheduler(), AHEAD, partial ? 0 : from);
+        ChunkSubscriber chunks = new ChunkSubscriber(endpoint.scheduler(), READ_AHEAD_BYTES, partial ? 0 : from);
         response.body().subscribe(chunks);
         return chunks;
     }
 
-    private HttpFailure unexpected(HttpResponse<?> response, String why) {
-        String quiet = Redaction.of(response.request().headers().allValues("Authorization"))
-                .apply(why);
+    private HttpFailure unexpected(HttpResponse<?> response, String reason) {
+        String redacted = Redaction.of(response.request().headers().allValues("Authorization"))
+                .apply(reason);
         return new HttpFailure(
-                endpoint.caller().system(), doing(), Reason.UNEXPECTED, response.statusCode(), quiet, "");
+                endpoint.caller().system(), action(), Reason.UNEXPECTED, response.statusCode(), redacted, "");
     }
 }

@@ -12,9 +12,9 @@ import java.util.concurrent.CompletableFuture;
 
 /** Reads a blob from a registry. If the response is interrupted or stalls, it requests the remaining bytes. */
 final class RemoteReader implements BlobReader {
-    private static final Duration STALLED = Duration.ofMinutes(1);
-    private static final Duration PAUSE = Duration.ofSeconds(1);
-    private static final int TRIES = 5;
+    private static final Duration STALL_TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
+    private static final int MAX_ATTEMPTS = 5;
 
     private final RemoteBlob blob;
     private final Scheduler scheduler;
@@ -31,9 +31,9 @@ final class RemoteReader implements BlobReader {
     }
 
     @Override
-    public CompletableFuture<ByteBuffer> next(int most) {
+    public CompletableFuture<ByteBuffer> next(int maxBytes) {
         CompletableFuture<ByteBuffer> chunk = new CompletableFuture<>();
-        read(ByteBuffer.allocate(0), most, chunk);
+        read(ByteBuffer.allocate(0), maxBytes, chunk);
         return chunk;
     }
 
@@ -44,9 +44,9 @@ final class RemoteReader implements BlobReader {
     }
 
     /** Reads until it has the requested number of bytes, or reaches the end of the blob. */
-    private void read(ByteBuffer before, int most, CompletableFuture<ByteBuffer> chunk) {
+    private void read(ByteBuffer before, int maxBytes, CompletableFuture<ByteBuffer> chunk) {
         ChunkSubscriber current = body;
-        CompletableFuture<ByteBuffer> next = current.next(most - before.remaining());
+        CompletableFuture<ByteBuffer> next = current.next(maxBytes - before.remaining());
         watch(current, next, current.received());
         next.whenComplete((part, failure) -> {
             ByteBuffer all = failure != null ? before : join(before, part);
@@ -55,41 +55,41 @@ final class RemoteReader implements BlobReader {
                 failures = 0;
             }
             Throwable broken = failure != null ? failure : current.failure().orElse(null);
-            if (broken == null || all.remaining() == most) {
+            if (broken == null || all.remaining() == maxBytes) {
                 chunk.complete(all);
             } else {
-                reopen(all, most, chunk, blob.broken(broken));
+                reopen(all, maxBytes, chunk, blob.broken(broken));
             }
         });
     }
 
     /** Aborts a response that has delivered no bytes for a while. A slow response is not aborted. */
     private void watch(ChunkSubscriber current, CompletableFuture<ByteBuffer> next, long before) {
-        Scheduler.Timer timer = scheduler.after(STALLED, () -> {
+        Scheduler.Timer timer = scheduler.after(STALL_TIMEOUT, () -> {
             long now = current.received();
             if (now > before) {
                 watch(current, next, now);
             } else {
-                current.abort(new HttpTimeoutException("no bytes within " + STALLED.toSeconds() + " s"));
+                current.abort(new HttpTimeoutException("no bytes within " + STALL_TIMEOUT.toSeconds() + " s"));
             }
         });
         next.whenComplete((part, failure) -> timer.cancel());
     }
 
-    private void reopen(ByteBuffer before, int most, CompletableFuture<ByteBuffer> chunk, HttpFailure why) {
+    private void reopen(ByteBuffer before, int maxBytes, CompletableFuture<ByteBuffer> chunk, HttpFailure cause) {
         failures++;
-        if (closed || !why.passing() || failures >= TRIES) {
-            chunk.completeExceptionally(why);
+        if (closed || !cause.passing() || failures >= MAX_ATTEMPTS) {
+            chunk.completeExceptionally(cause);
             return;
         }
         scheduler.after(
-                PAUSE,
+                RETRY_INTERVAL,
                 () -> Futures.onSuccess(blob.connect(position), chunk, fresh -> {
                     body = fresh;
                     if (closed) {
                         close();
                     }
-                    read(before, most, chunk);
+                    read(before, maxBytes, chunk);
                 }));
     }
 

@@ -44,7 +44,7 @@ final class SlicedBody implements Publisher<ByteBuffer> {
     private static final class Sending implements Subscription {
         private final ByteBuffer left;
         private final Subscriber<? super ByteBuffer> subscriber;
-        private long wanted;
+        private long demand;
         private boolean sending;
         private boolean ended;
 
@@ -61,7 +61,7 @@ final class SlicedBody implements Publisher<ByteBuffer> {
                     subscriber.onError(new IllegalArgumentException("asked for " + more + " slices"));
                     return;
                 }
-                wanted = Math.max(wanted, wanted + more);
+                demand = Math.max(demand, demand + more);
                 if (sending || ended) {
                     // A reentrant or concurrent call: the loop that is already sending handles the new demand.
                     return;
@@ -83,11 +83,11 @@ final class SlicedBody implements Publisher<ByteBuffer> {
                 ended = true;
                 subscriber.onComplete();
             }
-            if (ended || wanted == 0) {
+            if (ended || demand == 0) {
                 sending = false;
                 return null;
             }
-            wanted--;
+            demand--;
             int size = Math.min(SIZE, left.remaining());
             ByteBuffer slice = left.slice(left.position(), size);
             left.position(left.position() + size);

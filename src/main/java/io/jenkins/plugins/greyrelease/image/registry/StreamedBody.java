@@ -19,13 +19,13 @@ import java.util.concurrent.Flow.Subscription;
  * <p>Threads: chunks are requested on the transport's threads, and delivered on those of the source or the executor.
  */
 final class StreamedBody implements Publisher<ByteBuffer> {
-    private static final int PIECE = 1 << 18;
+    private static final int CHUNK_SIZE = 1 << 18;
 
     private final VerifiedBody reading;
     private final long size;
     private final Executor executor;
     private final UploadListener listener;
-    private long told;
+    private long reported;
     private boolean ended;
     private Throwable failure;
     private Sending current;
@@ -51,12 +51,12 @@ final class StreamedBody implements Publisher<ByteBuffer> {
      */
     synchronized long end() {
         ended = true;
-        return told;
+        return reported;
     }
 
     /** Completes when no read is in progress; never fails. */
     synchronized CompletableFuture<Void> idle() {
-        return latest.handle((read, why) -> null);
+        return latest.handle((read, error) -> null);
     }
 
     /** The failure of the source; empty if the source has not failed. */
@@ -64,15 +64,15 @@ final class StreamedBody implements Publisher<ByteBuffer> {
         return Optional.ofNullable(failure);
     }
 
-    private synchronized void tell(int bytes) {
+    private synchronized void report(int bytes) {
         if (!ended) {
-            told += bytes;
+            reported += bytes;
             listener.arrived(bytes);
         }
     }
 
-    private synchronized void failed(Throwable why) {
-        failure = Causes.of(why);
+    private synchronized void failed(Throwable error) {
+        failure = Causes.of(error);
     }
 
     /** Each subscriber starts at the first byte, because a request that fails authentication is sent again. */
@@ -92,7 +92,7 @@ final class StreamedBody implements Publisher<ByteBuffer> {
         }
         CompletableFuture<Void> ready = by.opened ? CompletableFuture.completedFuture(null) : open();
         by.opened = true;
-        CompletableFuture<ByteBuffer> next = ready.thenCompose(done -> reading.next(PIECE));
+        CompletableFuture<ByteBuffer> next = ready.thenCompose(done -> reading.next(CHUNK_SIZE));
         latest = next;
         return Optional.of(next);
     }
@@ -106,9 +106,9 @@ final class StreamedBody implements Publisher<ByteBuffer> {
         private final Subscriber<? super ByteBuffer> subscriber;
         private boolean opened;
         private long left = size;
-        private long wanted;
+        private long demand;
         private boolean busy;
-        private boolean over;
+        private boolean finished;
 
         Sending(Subscriber<? super ByteBuffer> subscriber) {
             this.subscriber = subscriber;
@@ -117,27 +117,27 @@ final class StreamedBody implements Publisher<ByteBuffer> {
         @Override
         public void request(long more) {
             synchronized (this) {
-                wanted = Math.max(wanted, wanted + more);
+                demand = Math.max(demand, demand + more);
             }
             send();
         }
 
         @Override
         public synchronized void cancel() {
-            over = true;
+            finished = true;
         }
 
-        private synchronized boolean begins() {
-            if (busy || over || wanted == 0) {
+        private synchronized boolean tryStartChunk() {
+            if (busy || finished || demand == 0) {
                 return false;
             }
             busy = true;
-            wanted--;
+            demand--;
             return true;
         }
 
         private void send() {
-            while (begins()) {
+            while (tryStartChunk()) {
                 Optional<CompletableFuture<ByteBuffer>> next = read(this);
                 if (next.isEmpty()) {
                     return;
@@ -145,30 +145,30 @@ final class StreamedBody implements Publisher<ByteBuffer> {
                 if (!next.get().isDone()) {
                     next.get()
                             .whenCompleteAsync(
-                                    (piece, why) -> {
-                                        hand(piece, why);
+                                    (chunk, error) -> {
+                                        deliver(chunk, error);
                                         send();
                                     },
                                     executor);
                     return;
                 }
-                next.get().whenComplete(this::hand);
+                next.get().whenComplete(this::deliver);
             }
         }
 
-        private void hand(ByteBuffer piece, Throwable why) {
-            if (why != null) {
-                failed(why);
-                over();
-                subscriber.onError(Causes.of(why));
+        private void deliver(ByteBuffer chunk, Throwable error) {
+            if (error != null) {
+                failed(error);
+                finish();
+                subscriber.onError(Causes.of(error));
                 return;
             }
-            int bytes = piece.remaining();
+            int bytes = chunk.remaining();
             left -= bytes;
-            tell(bytes);
-            subscriber.onNext(piece);
+            report(bytes);
+            subscriber.onNext(chunk);
             if (left == 0) {
-                over();
+                finish();
                 subscriber.onComplete();
             }
             synchronized (this) {
@@ -176,8 +176,8 @@ final class StreamedBody implements Publisher<ByteBuffer> {
             }
         }
 
-        private synchronized void over() {
-            over = true;
+        private synchronized void finish() {
+            finished = true;
         }
     }
 }

@@ -33,7 +33,7 @@ record TokenScope(String repository, boolean push, List<String> others) {
     }
 
     /** The values of the token server's {@code scope} parameter. */
-    List<String> words() {
+    List<String> scopes() {
         if (repository.isEmpty()) {
             return List.of();
         }
@@ -44,7 +44,7 @@ record TokenScope(String repository, boolean push, List<String> others) {
     }
 
     /** A human-readable description of the permission. */
-    String shown() {
+    String describe() {
         return repository.isEmpty() ? "sign in" : (push ? "push to " : "pull from ") + repository;
     }
 }

@@ -16,19 +16,19 @@ final class UploadRange {
      * never sent. With a {@code bytes=} prefix, the end is the byte count; Quay returns that form for a status request
      * (its {@code endpoints/v2/blob.py}).
      *
-     * @param unsaid the result if the header is missing or invalid
+     * @param fallback the result if the header is missing or invalid
      */
-    static long end(HttpAnswer reply, long unsaid) {
+    static long end(HttpAnswer reply, long fallback) {
         Matcher range = RANGE.matcher(reply.header("Range").orElse(""));
         if (!range.matches()) {
-            return unsaid;
+            return fallback;
         }
         long last = Long.parseLong(range.group(2));
         return last == 0 || range.group(1) != null ? last : last + 1;
     }
 
     /** The minimum chunk size in bytes. Some registries use storage that rejects small parts. */
-    static int least(HttpAnswer reply) {
+    static int minChunkSize(HttpAnswer reply) {
         String text = reply.header("OCI-Chunk-Min-Length").orElse("");
         return text.matches("\\d{1,8}") ? Integer.parseInt(text) : 0;
     }

@@ -8,24 +8,24 @@ import java.util.regex.Pattern;
 /** The backoff and retry limit of an upload. */
 final class UploadRetries {
     /** The number of consecutive failures without progress that are retried: about three minutes in total. */
-    private static final int MOST = 10;
+    private static final int MAX_RETRIES = 10;
 
-    private static final Duration FIRST = Duration.ofSeconds(1);
-    private static final Duration LONGEST = Duration.ofSeconds(30);
-    private static final Duration LONGEST_ASKED = Duration.ofMinutes(5);
+    private static final Duration INITIAL_DELAY = Duration.ofSeconds(1);
+    private static final Duration MAX_DELAY = Duration.ofSeconds(30);
+    private static final Duration MAX_RETRY_AFTER = Duration.ofMinutes(5);
 
     private static final int NOT_ALLOWED = 405;
     private static final Pattern READ_ONLY = Pattern.compile("read.?only", Pattern.CASE_INSENSITIVE);
 
-    private int inARow;
+    private int consecutiveFailures;
 
     /** Resets the count after the upload has made progress. */
-    void over() {
-        inARow = 0;
+    void reset() {
+        consecutiveFailures = 0;
     }
 
     /** Adds advice if the registry is read-only, which it reports in its message or with status 405. */
-    static HttpFailure words(HttpFailure failure, String repository) {
+    static HttpFailure withReadOnlyAdvice(HttpFailure failure, String repository) {
         if (failure.status() != NOT_ALLOWED
                 && !READ_ONLY.matcher(failure.answer()).find()) {
             return failure;
@@ -37,14 +37,14 @@ final class UploadRetries {
     }
 
     /** The delay before the next attempt; empty if the upload must fail. */
-    Optional<Duration> pause(HttpFailure why) {
-        inARow++;
-        Duration doubled = FIRST.multipliedBy(1L << (inARow - 1));
-        Duration own = doubled.compareTo(LONGEST) > 0 ? LONGEST : doubled;
-        Duration asked = why.retryAfter().orElse(Duration.ZERO);
-        if (inARow > MOST || asked.compareTo(LONGEST_ASKED) > 0) {
+    Optional<Duration> nextDelay(HttpFailure failure) {
+        consecutiveFailures++;
+        Duration doubled = INITIAL_DELAY.multipliedBy(1L << (consecutiveFailures - 1));
+        Duration own = doubled.compareTo(MAX_DELAY) > 0 ? MAX_DELAY : doubled;
+        Duration retryAfter = failure.retryAfter().orElse(Duration.ZERO);
+        if (consecutiveFailures > MAX_RETRIES || retryAfter.compareTo(MAX_RETRY_AFTER) > 0) {
             return Optional.empty();
         }
-        return Optional.of(asked.compareTo(own) > 0 ? asked : own);
+        return Optional.of(retryAfter.compareTo(own) > 0 ? retryAfter : own);
     }
 }

@@ -88,40 +88,41 @@ public record BaseReport(List<BaseFinding> findings, Map<String, String> cluster
         Map<String, List<BaseStatus>> bases = new TreeMap<>();
         findings.stream()
                 .map(BaseFinding::stand)
-                .filter(stand -> stand.state() == State.RELEASED || stand.state() == State.NOT_RELEASED)
+                .filter(status -> status.state() == State.RELEASED || status.state() == State.NOT_RELEASED)
                 .forEach(stand -> bases.computeIfAbsent(stand.base(), key -> new ArrayList<>())
                         .add(stand));
-        bases.forEach((base, stands) -> all.add(sentence(base, stands)));
+        bases.forEach((base, statuses) -> all.add(sentence(base, statuses)));
         counted(State.OTHER_BASE, "on a base of which nothing says which version is the newest", all);
         counted(State.UNKNOWN, "with an image that says nothing of a base", all);
         counted(State.GONE, "with an image that its registry does not have any more", all);
         counted(State.UNANSWERED, "with an image or base whose registry did not answer", all);
         counted(State.OUTSIDE, "with an image of a registry that is not configured", all);
-        clusters.forEach((name, why) -> all.add("cluster " + name + " was not read: " + why));
+        clusters.forEach((name, reason) -> all.add("cluster " + name + " was not read: " + reason));
         registries.forEach((name, why) -> all.add("registry " + name + " did not answer: " + why));
         return all;
     }
 
-    private static String sentence(String base, List<BaseStatus> stands) {
+    private static String sentence(String base, List<BaseStatus> statuses) {
         Map<String, Integer> others = new LinkedHashMap<>();
-        stands.stream()
-                .filter(stand -> stand.state() == State.NOT_RELEASED)
+        statuses.stream()
+                .filter(status -> status.state() == State.NOT_RELEASED)
                 .sorted(Comparator.comparing(stand -> -stand.behind().orElse(Integer.MAX_VALUE)))
                 .forEach(stand -> others.merge(stand.version(), 1, Integer::sum));
         int old = others.values().stream().mapToInt(each -> each).sum();
         List<String> parts = new ArrayList<>();
         others.forEach((version, count) -> parts.add(count + " on " + version));
-        return base + ": " + stands.get(0).newest() + " is released; " + CountText.of(stands.size() - old, "container")
-                + (stands.size() - old == 1 ? " stands on it" : " stand on it")
+        return base + ": " + statuses.get(0).newest() + " is released; "
+                + CountText.of(statuses.size() - old, "container")
+                + (statuses.size() - old == 1 ? " stands on it" : " stand on it")
                 + (old == 0
                         ? ""
                         : ", " + old + (old == 1 ? " does" : " do") + " not (" + String.join(", ", parts) + ")");
     }
 
-    private void counted(State state, String words, List<String> into) {
+    private void counted(State state, String description, List<String> into) {
         long count = count(state);
         if (count > 0) {
-            into.add(CountText.of(count, "container") + " " + words);
+            into.add(CountText.of(count, "container") + " " + description);
         }
     }
 }

@@ -40,7 +40,7 @@ public record BaseStatus(State state, String base, String version, String newest
     }
 
     /** The version, its distance from the released version, and any remark, such as {@code 10.1.2, 3 behind}. */
-    public String words() {
+    public String describe() {
         int by = behind.orElse(0);
         String distance = by > 0 ? ", " + by + " behind" : by < 0 ? ", " + -by + " ahead" : "";
         return version.isEmpty() ? remark : version + distance + (remark.isEmpty() ? "" : " (" + remark + ")");

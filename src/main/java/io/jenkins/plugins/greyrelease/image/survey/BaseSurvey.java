@@ -36,17 +36,17 @@ import java.util.function.BiFunction;
  * <p>Threads: nothing blocks; work continues on the thread that completes a request.
  */
 public final class BaseSurvey {
-    private static final int CLUSTERS = 4;
+    private static final int MAX_PARALLEL_CLUSTERS = 4;
 
     private final Registries registries;
     private final RegistryQueries queries;
     private final Map<ImageRef, Answer<BaseLabels>> images = new LinkedHashMap<>();
-    private final Map<Digest, BaseLabels> anywhere = new LinkedHashMap<>();
+    private final Map<Digest, BaseLabels> labelsByDigest = new LinkedHashMap<>();
     private final Map<ImageRef, Answer<BaseVersions>> versions = new LinkedHashMap<>();
     private final Map<ImageRef, Answer<Optional<Descriptor>>> tags = new LinkedHashMap<>();
 
     /** The result of a query: a value, or a state and a reason. */
-    private record Answer<T>(T value, State state, String why) {}
+    private record Answer<T>(T value, State state, String reason) {}
 
     private BaseSurvey(Registries registries, Scheduler scheduler) {
         this.registries = registries;
@@ -55,7 +55,7 @@ public final class BaseSurvey {
 
     /** Queries the clusters and registries. Their errors are part of the report and never fail the future. */
     public static CompletableFuture<BaseReport> of(Fleet fleet, Registries registries, Scheduler scheduler) {
-        return new Limiter(CLUSTERS)
+        return new Limiter(MAX_PARALLEL_CLUSTERS)
                 .all(fleet.members(), DeployedImages::read)
                 .thenCompose(read -> new BaseSurvey(registries, scheduler).of(read));
     }
@@ -65,7 +65,7 @@ public final class BaseSurvey {
         List<ContainerImage> uses = new ArrayList<>();
         for (DeployedImages each : read) {
             uses.addAll(each.uses());
-            each.problem().ifPresent(why -> clusters.put(each.cluster(), why));
+            each.problem().ifPresent(reason -> clusters.put(each.cluster(), reason));
         }
         Map<String, Optional<ImageRef>> refs = new TreeMap<>();
         uses.forEach(use -> refs.computeIfAbsent(use.image(), ImageRef::parse));
@@ -75,11 +75,11 @@ public final class BaseSurvey {
                 .map(BaseSurvey::exact)
                 .distinct()
                 .toList();
-        return asked(known, images, (registry, ref) -> BaseLabels.read(registry, ref.repository(), ref.reference()))
+        return queryAll(known, images, (registry, ref) -> BaseLabels.read(registry, ref.repository(), ref.reference()))
                 .thenCompose(done -> bases())
                 .thenApply(done -> new BaseReport(
                         uses.stream()
-                                .map(use -> new BaseFinding(use, stand(refs.get(use.image()))))
+                                .map(use -> new BaseFinding(use, status(refs.get(use.image()))))
                                 .toList(),
                         clusters,
                         queries.silent()));
@@ -92,30 +92,30 @@ public final class BaseSurvey {
     private CompletableFuture<Void> bases() {
         images.values().stream()
                 .flatMap(each -> Optional.ofNullable(each.value()).stream())
-                .forEach(each -> anywhere.put(each.image(), each));
-        List<ImageRef> bases = anywhere.values().stream()
+                .forEach(each -> labelsByDigest.put(each.image(), each));
+        List<ImageRef> bases = labelsByDigest.values().stream()
                 .filter(built -> built.base().isPresent())
                 .flatMap(built -> built.name().flatMap(ImageRef::parse).stream())
                 .filter(ref -> member(ref).isPresent())
-                .map(BaseSurvey::place)
+                .map(BaseSurvey::lookupReference)
                 .distinct()
                 .toList();
         List<ImageRef> ours = bases.stream().filter(ref -> ref.tag().isEmpty()).toList();
         List<ImageRef> others =
                 bases.stream().filter(ref -> ref.tag().isPresent()).toList();
-        return asked(ours, versions, (registry, ref) -> BaseImages.versions(registry, ref.repository()))
+        return queryAll(ours, versions, (registry, ref) -> BaseImages.versions(registry, ref.repository()))
                 .thenCompose(done ->
-                        asked(others, tags, (registry, ref) -> registry.resolve(ref.repository(), ref.reference())));
+                        queryAll(others, tags, (registry, ref) -> registry.resolve(ref.repository(), ref.reference())));
     }
 
-    private <T> CompletableFuture<Void> asked(
+    private <T> CompletableFuture<Void> queryAll(
             List<ImageRef> refs,
             Map<ImageRef, Answer<T>> into,
-            BiFunction<Registry, ImageRef, CompletableFuture<T>> question) {
+            BiFunction<Registry, ImageRef, CompletableFuture<T>> query) {
         return Futures.all(refs.stream()
                         .map(ref -> {
                             Registries.Member member = member(ref).orElseThrow();
-                            return queries.ask(member, () -> question.apply(member.registry(), ref))
+                            return queries.query(member, () -> query.apply(member.registry(), ref))
                                     .handle(BaseSurvey::<T>answer);
                         })
                         .toList())
@@ -146,7 +146,7 @@ public final class BaseSurvey {
         throw new IllegalStateException("a registry was asked in a way that it should not be", cause);
     }
 
-    private BaseStatus stand(Optional<ImageRef> ref) {
+    private BaseStatus status(Optional<ImageRef> ref) {
         if (ref.isEmpty()) {
             return BaseStatus.of(State.UNKNOWN, "the image's name cannot be read");
         }
@@ -157,14 +157,14 @@ public final class BaseSurvey {
         Answer<BaseLabels> answer = images.get(exact(ref.get()));
         BaseLabels built = answer.value();
         if (built == null && answer.state() == State.UNANSWERED) {
-            built = ref.get().digest().map(anywhere::get).orElse(null);
+            built = ref.get().digest().map(labelsByDigest::get).orElse(null);
         }
         if (built == null) {
             return BaseStatus.of(
                     answer.state(),
                     answer.state() == State.GONE
                             ? "registry " + member.get().name() + " does not have the image"
-                            : answer.why());
+                            : answer.reason());
         }
         return built.base().isEmpty()
                 ? BaseStatus.of(State.UNKNOWN, "the image says nothing of a base")
@@ -174,19 +174,21 @@ public final class BaseSurvey {
     private BaseStatus stand(Digest base, String name) {
         Optional<ImageRef> ref = ImageRef.parse(name);
         if (ref.isEmpty() || member(ref.get()).isEmpty()) {
-            return new BaseStatus(State.OTHER_BASE, name, base.shown(), "", OptionalInt.empty(), "");
+            return new BaseStatus(State.OTHER_BASE, name, base.abbreviated(), "", OptionalInt.empty(), "");
         }
-        ImageRef place = place(ref.get());
-        Optional<String> type = BaseImages.type(place.repository());
-        return type.isPresent() ? ofOurs(type.get(), base, versions.get(place)) : ofOther(name, base, tags.get(place));
+        ImageRef lookup = lookupReference(ref.get());
+        Optional<String> type = BaseImages.type(lookup.repository());
+        return type.isPresent()
+                ? ofManagedBase(type.get(), base, versions.get(lookup))
+                : ofOther(name, base, tags.get(lookup));
     }
 
-    private static BaseStatus ofOurs(String type, Digest base, Answer<BaseVersions> answer) {
+    private static BaseStatus ofManagedBase(String type, Digest base, Answer<BaseVersions> answer) {
         BaseVersions all = answer.value();
         if (all == null) {
-            return new BaseStatus(answer.state(), type, base.shown(), "", OptionalInt.empty(), answer.why());
+            return new BaseStatus(answer.state(), type, base.abbreviated(), "", OptionalInt.empty(), answer.reason());
         }
-        String version = all.find(base).map(BaseImages.Version::shown).orElseGet(base::shown);
+        String version = all.find(base).map(BaseImages.Version::displayName).orElseGet(base::abbreviated);
         Optional<BaseImages.Version> released = all.released();
         if (released.isEmpty()) {
             return new BaseStatus(State.OTHER_BASE, type, version, "", OptionalInt.empty(), "no version is released");
@@ -195,25 +197,26 @@ public final class BaseSurvey {
                 released.get().digest().equals(base) ? State.RELEASED : State.NOT_RELEASED,
                 type,
                 version,
-                released.get().shown(),
+                released.get().displayName(),
                 all.behind(base),
                 all.find(base).isEmpty() ? "a version that is not kept any more" : "");
     }
 
     private static BaseStatus ofOther(String name, Digest base, Answer<Optional<Descriptor>> answer) {
         if (answer.value() == null) {
-            return new BaseStatus(answer.state(), name, base.shown(), "", OptionalInt.empty(), answer.why());
+            return new BaseStatus(answer.state(), name, base.abbreviated(), "", OptionalInt.empty(), answer.reason());
         }
         Optional<Digest> now = answer.value().map(Descriptor::digest);
         if (now.isEmpty()) {
-            return new BaseStatus(State.OTHER_BASE, name, base.shown(), "", OptionalInt.empty(), "the tag is gone");
+            return new BaseStatus(
+                    State.OTHER_BASE, name, base.abbreviated(), "", OptionalInt.empty(), "the tag is gone");
         }
         boolean same = now.get().equals(base);
         return new BaseStatus(
                 same ? State.RELEASED : State.NOT_RELEASED,
                 name,
-                base.shown(),
-                now.get().shown(),
+                base.abbreviated(),
+                now.get().abbreviated(),
                 OptionalInt.empty(),
                 same ? "" : "the tag stands for another image now");
     }
@@ -232,7 +235,7 @@ public final class BaseSurvey {
     }
 
     /** The reference to query for a base: the repository if this plugin built the base, otherwise the tag. */
-    private static ImageRef place(ImageRef base) {
+    private static ImageRef lookupReference(ImageRef base) {
         boolean ours = BaseImages.type(base.repository()).isPresent();
         return new ImageRef(
                 base.registry(),

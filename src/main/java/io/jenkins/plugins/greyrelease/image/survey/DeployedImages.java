@@ -48,7 +48,7 @@ record DeployedImages(String cluster, List<ContainerImage> uses, Optional<String
                                 Optional.of(
                                         Causes.of(failure) instanceof KubeException kube
                                                 ? kube.words()
-                                                : Causes.words(failure))));
+                                                : Causes.describe(failure))));
     }
 
     private static List<ContainerImage> of(String cluster, Listing<Deployment> found) {

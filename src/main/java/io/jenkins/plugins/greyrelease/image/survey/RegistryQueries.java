@@ -18,12 +18,12 @@ import java.util.function.Supplier;
  * <p>Thread-safe.
  */
 final class RegistryQueries {
-    private static final int AT_ONCE = 8;
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final int MAX_PARALLEL = 8;
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final Scheduler scheduler;
-    private final Limiter limiter = new Limiter(AT_ONCE);
-    private final Map<String, String> silent = new TreeMap<>();
+    private final Limiter limiter = new Limiter(MAX_PARALLEL);
+    private final Map<String, String> unreachable = new TreeMap<>();
 
     RegistryQueries(Scheduler scheduler) {
         this.scheduler = scheduler;
@@ -40,7 +40,7 @@ final class RegistryQueries {
 
     /** The error of each unreachable registry, by name. */
     synchronized Map<String, String> silent() {
-        return new TreeMap<>(silent);
+        return new TreeMap<>(unreachable);
     }
 
     /**
@@ -49,23 +49,23 @@ final class RegistryQueries {
      * @return fails with a {@link SilentException} if the registry is unreachable, or with the query's own failure if
      *     only this query failed
      */
-    <T> CompletableFuture<T> ask(Registries.Member member, Supplier<CompletableFuture<T>> question) {
+    <T> CompletableFuture<T> query(Registries.Member member, Supplier<CompletableFuture<T>> query) {
         return limiter.run(() -> {
             if (silent().containsKey(member.name())) {
                 return CompletableFuture.failedFuture(new SilentException(member.name()));
             }
             CompletableFuture<T> answer = new CompletableFuture<>();
-            Scheduler.Timer timer = scheduler.after(PATIENCE, () -> {
+            Scheduler.Timer timer = scheduler.after(TIMEOUT, () -> {
                 if (!answer.isDone()) {
-                    silent(member.name(), "no answer within " + PATIENCE.toSeconds() + " s");
+                    silent(member.name(), "no answer within " + TIMEOUT.toSeconds() + " s");
                     answer.completeExceptionally(new SilentException(member.name()));
                 }
             });
-            question.get().whenComplete((found, failure) -> {
+            query.get().whenComplete((found, failure) -> {
                 timer.cancel();
                 if (failure == null) {
                     answer.complete(found);
-                } else if (isSilence(failure)) {
+                } else if (isUnreachable(failure)) {
                     silent(member.name(), HttpFailure.in(failure).orElseThrow().withoutSystem());
                     answer.completeExceptionally(new SilentException(member.name()));
                 } else {
@@ -76,14 +76,14 @@ final class RegistryQueries {
         });
     }
 
-    private synchronized void silent(String registry, String why) {
-        silent.putIfAbsent(registry, why);
+    private synchronized void silent(String registry, String reason) {
+        unreachable.putIfAbsent(registry, reason);
     }
 
     /**
      * Rejected credentials make all other queries fail too, whereas a missing permission may affect only one project.
      */
-    private static boolean isSilence(Throwable failure) {
+    private static boolean isUnreachable(Throwable failure) {
         return HttpFailure.in(failure)
                 .filter(each -> each.passing() || each.reason() == Reason.UNAUTHORIZED)
                 .isPresent();

@@ -10,10 +10,10 @@ import java.io.Serializable;
  */
 public record FileNode(Kind kind, int mode, long uid, long gid, String content) implements Serializable {
     private static final long serialVersionUID = 1L;
-    private static final int USUAL_MODE = 0755;
+    private static final int DEFAULT_MODE = 0755;
 
     /** A directory with the default owner and mode. */
-    public static final FileNode FOLDER = new FileNode(Kind.FOLDER, USUAL_MODE, 0, 0, "");
+    public static final FileNode FOLDER = new FileNode(Kind.FOLDER, DEFAULT_MODE, 0, 0, "");
     /** A file without attributes; for most files, only the path matters. */
     public static final FileNode FILE = new FileNode(Kind.FILE, 0, 0, 0, "");
 

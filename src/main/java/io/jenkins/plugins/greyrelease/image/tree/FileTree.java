@@ -24,7 +24,7 @@ public final class FileTree implements Serializable {
     static final Set<String> TEXTS = Set.of("etc/passwd", "etc/group");
 
     /** The number of links that Linux follows when it resolves a path. */
-    private static final int MOST_LINKS = 40;
+    private static final int MAX_LINKS = 40;
 
     private final TreeMap<String, FileNode> nodes;
 
@@ -83,7 +83,7 @@ public final class FileTree implements Serializable {
                 at = there;
                 continue;
             }
-            if (++links > MOST_LINKS) {
+            if (++links > MAX_LINKS) {
                 throw new IllegalArgumentException("/" + path + " leads round in links");
             }
             at = node.content().startsWith("/") ? "" : at;
@@ -154,13 +154,13 @@ public final class FileTree implements Serializable {
         while (!waiting.isEmpty()) {
             String path = waiting.pop();
             if (seen.add(path)) {
-                way(path, kept, waiting);
+                collect(path, kept, waiting);
             }
         }
         return new FileTree(kept);
     }
 
-    private void way(String path, Map<String, FileNode> kept, Deque<String> waiting) {
+    private void collect(String path, Map<String, FileNode> kept, Deque<String> waiting) {
         Deque<String> rest = new ArrayDeque<>();
         push(path, rest);
         String at = "";
@@ -177,18 +177,18 @@ public final class FileTree implements Serializable {
             }
             kept.put(at, node);
             if (node.isLink()) {
-                waiting.push(led(at, node) + "/" + String.join("/", rest));
+                waiting.push(linkTarget(at, node) + "/" + String.join("/", rest));
                 return;
             }
         }
         inside(at).forEach((inner, node) -> {
             if (kept.put(inner, node) == null && node.isLink()) {
-                waiting.push(led(inner, node));
+                waiting.push(linkTarget(inner, node));
             }
         });
     }
 
-    private static String led(String link, FileNode node) {
+    private static String linkTarget(String link, FileNode node) {
         return node.content().startsWith("/") ? node.content() : parent(link) + "/" + node.content();
     }
 

@@ -8,7 +8,7 @@ import java.util.zip.Inflater;
 
 /** Decompresses gzip, including concatenated members, which parallel compressors write. */
 final class Gunzip implements LayerUnpacker.Packing {
-    private static final int FIXED = 10;
+    private static final int FIXED_HEADER_SIZE = 10;
     private static final int CHECKSUM = 2;
     private static final int EXTRA = 4;
     private static final int NAME = 8;
@@ -33,9 +33,9 @@ final class Gunzip implements LayerUnpacker.Packing {
             if (inside) {
                 inflate(rest);
             } else if (trailing > 0) {
-                int now = Math.min(trailing, rest.remaining());
-                rest.position(rest.position() + now);
-                trailing -= now;
+                int count = Math.min(trailing, rest.remaining());
+                rest.position(rest.position() + count);
+                trailing -= count;
             } else {
                 byte[] more = new byte[rest.remaining()];
                 rest.get(more);
@@ -79,11 +79,11 @@ final class Gunzip implements LayerUnpacker.Packing {
             // Padding after the last member.
             return -1;
         }
-        if (bytes.length < FIXED) {
+        if (bytes.length < FIXED_HEADER_SIZE) {
             return -1;
         }
         int flags = bytes[3];
-        int at = FIXED;
+        int at = FIXED_HEADER_SIZE;
         if ((flags & EXTRA) != 0) {
             if (bytes.length < at + 2) {
                 return -1;

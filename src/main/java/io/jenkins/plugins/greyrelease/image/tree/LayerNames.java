@@ -9,14 +9,14 @@ import java.util.List;
  * Collects the entries of one layer from its bytes as they arrive. Use one instance for each layer; not thread-safe.
  */
 public final class LayerNames implements AutoCloseable {
-    private static final String GONE = ".wh.";
-    private static final String ALL_GONE = ".wh..wh..opq";
+    private static final String WHITEOUT_PREFIX = ".wh.";
+    private static final String OPAQUE_WHITEOUT = ".wh..wh..opq";
 
     private final TarHeaders headers = new TarHeaders(this::header);
     private final LayerUnpacker unpacker = new LayerUnpacker(headers);
     private final List<Named> found = new ArrayList<>();
 
-    private record Named(String path, FileNode node, String sameAs) {}
+    private record Named(String path, FileNode node, String hardLinkTarget) {}
 
     /**
      * Consumes the next bytes.
@@ -28,7 +28,7 @@ public final class LayerNames implements AutoCloseable {
     }
 
     private void header(TarHeaders.Header header) {
-        found.add(new Named(header.path(), header.node(), header.sameAs()));
+        found.add(new Named(header.path(), header.node(), header.hardLinkTarget()));
     }
 
     /**
@@ -44,21 +44,21 @@ public final class LayerNames implements AutoCloseable {
         for (Named each : found) {
             String name = each.path().substring(each.path().lastIndexOf('/') + 1);
             String folder = all.follow(FileTree.parent(each.path()));
-            if (name.equals(ALL_GONE)) {
+            if (name.equals(OPAQUE_WHITEOUT)) {
                 all.empty(folder);
-            } else if (name.startsWith(GONE)) {
+            } else if (name.startsWith(WHITEOUT_PREFIX)) {
                 all.remove(
                         folder.isEmpty()
-                                ? name.substring(GONE.length())
-                                : folder + "/" + name.substring(GONE.length()));
+                                ? name.substring(WHITEOUT_PREFIX.length())
+                                : folder + "/" + name.substring(WHITEOUT_PREFIX.length()));
             }
         }
         for (Named each : found) {
             String path = all.followParents(each.path());
-            if (!path.substring(path.lastIndexOf('/') + 1).startsWith(GONE)) {
-                FileNode node = each.sameAs().isEmpty()
+            if (!path.substring(path.lastIndexOf('/') + 1).startsWith(WHITEOUT_PREFIX)) {
+                FileNode node = each.hardLinkTarget().isEmpty()
                         ? each.node()
-                        : all.at(all.followParents(each.sameAs())).orElse(each.node());
+                        : all.at(all.followParents(each.hardLinkTarget())).orElse(each.node());
                 all.put(path, node);
             }
         }

@@ -21,18 +21,18 @@ final class TarHeaders {
     private static final int BLOCK = 512;
     private static final int PERMISSIONS = 07777;
     /** The size limit for a long name, an extended header, or a passwd or group file. */
-    private static final int LONGEST = 4 << 20;
+    private static final int MAX_KEPT_BYTES = 4 << 20;
 
     private static final ZipEncoding NAMES = ZipEncodingHelper.getZipEncoding("UTF-8");
 
     private final Consumer<Header> found;
     private final byte[] block = new byte[BLOCK];
     private int filled;
-    private long passed;
+    private long toSkip;
     private ByteArrayOutputStream kept;
     private int wanted;
     private After after;
-    private Map<String, String> said = new HashMap<>();
+    private Map<String, String> overrides = new HashMap<>();
     private boolean ended;
 
     /**
@@ -41,7 +41,7 @@ final class TarHeaders {
      * @param path without a leading or trailing slash
      * @param sameAs the target of a hard link; otherwise empty
      */
-    record Header(String path, FileNode node, String sameAs) {}
+    record Header(String path, FileNode node, String hardLinkTarget) {}
 
     private interface After {
         void with(byte[] content) throws IOException;
@@ -55,10 +55,10 @@ final class TarHeaders {
         while (bytes.hasRemaining() && !ended) {
             if (kept != null) {
                 keep(bytes);
-            } else if (passed > 0) {
-                int now = (int) Math.min(passed, bytes.remaining());
-                bytes.position(bytes.position() + now);
-                passed -= now;
+            } else if (toSkip > 0) {
+                int count = (int) Math.min(toSkip, bytes.remaining());
+                bytes.position(bytes.position() + count);
+                toSkip -= count;
             } else {
                 int now = Math.min(BLOCK - filled, bytes.remaining());
                 bytes.get(block, filled, now);
@@ -78,7 +78,7 @@ final class TarHeaders {
         if (kept.size() == wanted) {
             byte[] content = kept.toByteArray();
             kept = null;
-            passed = padding(wanted);
+            toSkip = padding(wanted);
             after.with(content);
         }
     }
@@ -86,7 +86,7 @@ final class TarHeaders {
     /** @throws IOException if the archive is truncated */
     void end() throws IOException {
         // Some archives lack the end-of-archive blocks.
-        if (!ended && (filled > 0 || passed > 0 || kept != null)) {
+        if (!ended && (filled > 0 || toSkip > 0 || kept != null)) {
             throw new IOException("its archive is cut off");
         }
     }
@@ -97,14 +97,14 @@ final class TarHeaders {
             return;
         }
         TarArchiveEntry entry = entry();
-        long size = said.containsKey("size") ? Long.parseLong(said.get("size")) : entry.getSize();
+        long size = overrides.containsKey("size") ? Long.parseLong(overrides.get("size")) : entry.getSize();
         switch (entry.getLinkFlag()) {
             case TarConstants.LF_PAX_EXTENDED_HEADER_LC, TarConstants.LF_PAX_EXTENDED_HEADER_UC ->
                 keep(size, this::extended);
             // Global headers have nothing that is needed here.
-            case TarConstants.LF_PAX_GLOBAL_EXTENDED_HEADER -> passed = size + padding(size);
-            case TarConstants.LF_GNUTYPE_LONGNAME -> keep(size, name -> said.put("path", text(name)));
-            case TarConstants.LF_GNUTYPE_LONGLINK -> keep(size, name -> said.put("linkpath", text(name)));
+            case TarConstants.LF_PAX_GLOBAL_EXTENDED_HEADER -> toSkip = size + padding(size);
+            case TarConstants.LF_GNUTYPE_LONGNAME -> keep(size, name -> overrides.put("path", text(name)));
+            case TarConstants.LF_GNUTYPE_LONGLINK -> keep(size, name -> overrides.put("linkpath", text(name)));
             default -> entry(entry, size);
         }
     }
@@ -121,32 +121,32 @@ final class TarHeaders {
     }
 
     private void entry(TarArchiveEntry entry, long size) throws IOException {
-        String path = clean(said.getOrDefault("path", entry.getName()));
-        String link = said.getOrDefault("linkpath", entry.getLinkName());
+        String path = clean(overrides.getOrDefault("path", entry.getName()));
+        String link = overrides.getOrDefault("linkpath", entry.getLinkName());
         long uid = number("uid", entry.getLongUserId());
         long gid = number("gid", entry.getLongGroupId());
-        said = new HashMap<>();
+        overrides = new HashMap<>();
         if (entry.isSymbolicLink()) {
             found.accept(new Header(path, FileNode.link(link), ""));
         } else if (entry.isLink()) {
             found.accept(new Header(path, FileNode.FILE, clean(link)));
         } else if (entry.isDirectory()) {
             found.accept(new Header(path, new FileNode(Kind.FOLDER, entry.getMode() & PERMISSIONS, uid, gid, ""), ""));
-        } else if (FileTree.TEXTS.contains(path) && size > 0 && size <= LONGEST) {
+        } else if (FileTree.TEXTS.contains(path) && size > 0 && size <= MAX_KEPT_BYTES) {
             keep(size, text -> found.accept(new Header(path, new FileNode(Kind.FILE, 0, 0, 0, text(text)), "")));
             return;
         } else {
             found.accept(new Header(path, FileNode.FILE, ""));
         }
-        passed = entry.isLink() || entry.isSymbolicLink() || entry.isDirectory() ? 0 : size + padding(size);
+        toSkip = entry.isLink() || entry.isSymbolicLink() || entry.isDirectory() ? 0 : size + padding(size);
     }
 
     private long number(String key, long otherwise) {
-        return said.containsKey(key) ? Long.parseLong(said.get(key)) : otherwise;
+        return overrides.containsKey(key) ? Long.parseLong(overrides.get(key)) : otherwise;
     }
 
     private void keep(long size, After then) throws IOException {
-        if (size > LONGEST) {
+        if (size > MAX_KEPT_BYTES) {
             throw new IOException("a name in it has " + size + " bytes");
         }
         if (size > 0) {
@@ -160,18 +160,18 @@ final class TarHeaders {
     private void extended(byte[] lines) throws IOException {
         int at = 0;
         while (at < lines.length) {
-            int blank = at;
-            while (blank < lines.length && lines[blank] != ' ') {
-                blank++;
+            int space = at;
+            while (space < lines.length && lines[space] != ' ') {
+                space++;
             }
-            String length = new String(lines, at, blank - at, StandardCharsets.US_ASCII);
+            String length = new String(lines, at, space - at, StandardCharsets.US_ASCII);
             int end = length.matches("\\d{1,9}") ? at + Integer.parseInt(length) : 0;
-            if (end < blank + 2 || end > lines.length) {
+            if (end < space + 2 || end > lines.length) {
                 throw new IOException("a header of its archive is broken");
             }
-            String[] pair = new String(lines, blank + 1, end - blank - 2, StandardCharsets.UTF_8).split("=", 2);
+            String[] pair = new String(lines, space + 1, end - space - 2, StandardCharsets.UTF_8).split("=", 2);
             if (pair.length == 2) {
-                said.put(pair[0], pair[1]);
+                overrides.put(pair[0], pair[1]);
             }
             at = end;
         }

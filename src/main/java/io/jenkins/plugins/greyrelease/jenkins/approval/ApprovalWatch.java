@@ -11,11 +11,11 @@ public class ApprovalWatch extends RunListener<Run<?, ?>> {
 
     @Override
     public void onCompleted(Run<?, ?> run, TaskListener listener) {
-        OpenApprovals.get().gone(run.getExternalizableId(), "the run has ended");
+        OpenApprovals.get().withdrawAll(run.getExternalizableId(), "the run has ended");
     }
 
     @Override
     public void onDeleted(Run<?, ?> run) {
-        OpenApprovals.get().gone(run.getExternalizableId(), "the run was deleted");
+        OpenApprovals.get().withdrawAll(run.getExternalizableId(), "the run was deleted");
     }
 }

@@ -172,12 +172,12 @@ public class ApprovalsAction implements RunAction2, StaplerProxy {
             @QueryParameter String vote,
             @QueryParameter String comment)
             throws IOException {
-        String said = comment == null ? "" : comment.strip();
-        if (said.length() > Vote.LONGEST_COMMENT) {
+        String trimmedComment = comment == null ? "" : comment.strip();
+        if (trimmedComment.length() > Vote.MAX_COMMENT_LENGTH) {
             text(
                     response,
                     HttpServletResponse.SC_BAD_REQUEST,
-                    "comment: has " + said.length() + " characters, at most " + Vote.LONGEST_COMMENT
+                    "comment: has " + trimmedComment.length() + " characters, at most " + Vote.MAX_COMMENT_LENGTH
                             + " are kept: give a link to the rest; your vote was not taken");
             return;
         }
@@ -203,14 +203,14 @@ public class ApprovalsAction implements RunAction2, StaplerProxy {
                     "approval '" + approval + "' is not, or no more, asked for");
             return;
         }
-        Optional<String> objection = objection(open.get(), "yes".equals(vote), said);
+        Optional<String> objection = objection(open.get(), "yes".equals(vote), trimmedComment);
         if (objection.isPresent()) {
             text(response, HttpServletResponse.SC_FORBIDDEN, "your vote does not count: " + objection.get());
             return;
         }
         String noted = open.get()
                 .run()
-                .vote(vote(open.get(), "yes".equals(vote), said))
+                .vote(vote(open.get(), "yes".equals(vote), trimmedComment))
                 .text();
         if (request.getHeader("Authorization") != null) {
             text(response, HttpServletResponse.SC_OK, noted);

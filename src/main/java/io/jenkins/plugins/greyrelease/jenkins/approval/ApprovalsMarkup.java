@@ -44,7 +44,7 @@ import java.util.stream.Collectors;
 /** Renders approval records as HTML for one viewer, and as JSON. */
 public final class ApprovalsMarkup {
 
-    private static final Pattern ADDRESS = Pattern.compile("https?://[^\\s<>\"]+[^\\s<>\".,;:!?)]");
+    private static final Pattern URL_PATTERN = Pattern.compile("https?://[^\\s<>\"]+[^\\s<>\".,;:!?)]");
 
     private final PageReader reader;
     private final String voteUrl;
@@ -67,7 +67,7 @@ public final class ApprovalsMarkup {
                         ul().with(each(approvals, approval -> li(span(approval.message())
                                         .attr("translate", "no"))
                                 .withText(": ")
-                                .with(span(standing(approval))))),
+                                .with(span(status(approval))))),
                         a(say("page.all-votes", "All votes")).withHref(link))
                 .render());
     }
@@ -85,28 +85,29 @@ public final class ApprovalsMarkup {
             Function<Approval, List<Message>> briefing,
             String crumbField,
             String crumb) {
-        DomContent proof = iff(
+        DomContent crumbInput = iff(
                 !crumbField.isEmpty(),
                 input().withType("hidden").withName(crumbField).withValue(crumb));
         return reader.page(() -> div().withClass("grey-page")
                 .with(each(
-                        approvals, approval -> one(approval, mayVote.test(approval), briefing.apply(approval), proof)))
+                        approvals,
+                        approval -> one(approval, mayVote.test(approval), briefing.apply(approval), crumbInput)))
                 .with(p(a(say("page.as-json", "As JSON")).withHref("json")))
                 .render());
     }
 
-    private ContainerTag<?> one(Approval approval, boolean mayVote, List<Message> briefing, DomContent proof) {
+    private ContainerTag<?> one(Approval approval, boolean mayVote, List<Message> briefing, DomContent crumbInput) {
         return section()
                 .withId(approval.id())
                 .withClass("grey-release")
                 .with(
                         h2(approval.message()).attr("translate", "no"),
-                        p(standing(approval)).withClass("grey-words"),
+                        p(status(approval)).withClass("grey-words"),
                         iff(
                                 approval.ballot().ofRelease(),
                                 p(approval.ballot().message().shown()).withClass("grey-muted")),
                         iff(!briefing.isEmpty(), briefing(briefing)),
-                        iff(mayVote && !approval.outcome().closed(), ballot(approval, proof)),
+                        iff(mayVote && !approval.outcome().closed(), ballot(approval, crumbInput)),
                         iff(!approval.casts().isEmpty(), votes(approval)),
                         ul().withClass("grey-notes").with(each(approval.notes(), note -> li(reader.moment(note.at()))
                                 .withText(" " + note.message().shown()))));
@@ -121,27 +122,27 @@ public final class ApprovalsMarkup {
     private static ContainerTag<?> briefing(List<Message> lines) {
         String text = lines.stream().map(Message::shown).collect(Collectors.joining("\n"));
         ContainerTag<?> all = div().withClass("grey-briefing");
-        Matcher address = ADDRESS.matcher(text);
+        Matcher url = URL_PATTERN.matcher(text);
         int from = 0;
-        while (address.find()) {
-            all.withText(text.substring(from, address.start()));
-            all.with(a(address.group()).withHref(address.group()).withRel("noopener noreferrer"));
-            from = address.end();
+        while (url.find()) {
+            all.withText(text.substring(from, url.start()));
+            all.with(a(url.group()).withHref(url.group()).withRel("noopener noreferrer"));
+            from = url.end();
         }
         return all.withText(text.substring(from));
     }
 
-    private ContainerTag<?> ballot(Approval approval, DomContent proof) {
+    private ContainerTag<?> ballot(Approval approval, DomContent crumbInput) {
         return form().withMethod("post")
                 .withAction(voteUrl)
                 .withClass("grey-controls")
                 .with(
-                        proof,
+                        crumbInput,
                         input().withType("hidden").withName("approval").withValue(approval.id()),
                         label(say("page.comment", "Comment"))
                                 .with(input().withType("text")
                                         .withName("comment")
-                                        .withMaxlength(String.valueOf(Vote.LONGEST_COMMENT))
+                                        .withMaxlength(String.valueOf(Vote.MAX_COMMENT_LENGTH))
                                         .withClass("jenkins-input")),
                         button(say("page.approve", "Approve"))
                                 .withType("submit")
@@ -184,11 +185,11 @@ public final class ApprovalsMarkup {
                 td(Vote.origin(cast.vote().from()).shown()),
                 td(cast.vote().comment()).attr("translate", "no"),
                 td(cast.objection()
-                        .map(why -> say("page.not-counted", "no: {0}", why))
+                        .map(reason -> say("page.not-counted", "no: {0}", reason))
                         .orElse(say("page.yes", "yes"))));
     }
 
-    private String standing(Approval approval) {
+    private String status(Approval approval) {
         return approval.outcome().closed()
                 ? approval.state().shown()
                 : say("page.approval-waiting", "waiting, {0}", approval.state());

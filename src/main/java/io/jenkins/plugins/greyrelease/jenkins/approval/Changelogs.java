@@ -17,9 +17,9 @@ import jenkins.scm.RunWithSCM;
 /** Reads commits from Jenkins' changelogs, which list for each run the commits that the previous run did not have. */
 public final class Changelogs {
     /** The maximum number of runs to read. */
-    private static final int MOST_RUNS = 100;
+    private static final int MAX_RUNS = 100;
 
-    private static final int SHORT = 12;
+    private static final int SHORT_ID_LENGTH = 12;
 
     private Changelogs() {}
 
@@ -27,11 +27,14 @@ public final class Changelogs {
     public static List<Commit> sinceSuccess(Run<?, ?> run) {
         List<Commit> commits = new ArrayList<>();
         Run<?, ?> each = run;
-        for (int i = 0; each != null && i < MOST_RUNS; i++) {
+        for (int i = 0; each != null && i < MAX_RUNS; i++) {
             entries(
                     each,
                     entry -> commits.add(new Commit(
-                            id(entry).substring(0, Math.min(SHORT, id(entry).length())),
+                            id(entry)
+                                    .substring(
+                                            0,
+                                            Math.min(SHORT_ID_LENGTH, id(entry).length())),
                             entry.getAuthor().getId(),
                             entry.getMsg() == null
                                     ? ""
@@ -55,7 +58,7 @@ public final class Changelogs {
         List<LoggedCommit> commits = new ArrayList<>();
         Set<String> left = new HashSet<>(runs);
         Run<?, ?> each = run;
-        for (int i = 0; !left.isEmpty() && i < MOST_RUNS; i++) {
+        for (int i = 0; !left.isEmpty() && i < MAX_RUNS; i++) {
             entries(
                     each,
                     entry -> commits.add(new LoggedCommit(

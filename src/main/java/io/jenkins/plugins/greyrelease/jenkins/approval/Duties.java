@@ -47,20 +47,21 @@ record Duties(Map<String, Message> people, List<Message> unknown) {
      *
      * @param image the image to release; empty if unknown
      * @param before the versions that were deployed when the run started
-     * @param made returns the commit that an image was built from
+     * @param revisionOf returns the commit that an image was built from
      */
-    static Duties of(Run<?, ?> run, String image, Production before, Function<String, Optional<String>> made, Who who) {
+    static Duties of(
+            Run<?, ?> run, String image, Production before, Function<String, Optional<String>> revisionOf, Who who) {
         Map<String, Message> people = new LinkedHashMap<>();
         starters(run.getCauses(), Message.of("briefing.started-run", "started the run"), people, who::key);
         List<CommitHistory> checkouts = RunCommits.of(run);
         Authorship authors = Authorship.of(
                 new SourceHistory(
                         checkouts,
-                        before.commits(made),
+                        before.commits(revisionOf),
                         Changelogs.since(before.runs(), run, who::isUser),
-                        made.apply(image)),
+                        revisionOf.apply(image)),
                 who::of);
-        authors.users().forEach((user, what) -> people.putIfAbsent(who.key(user), what));
+        authors.users().forEach((user, involvement) -> people.putIfAbsent(who.key(user), involvement));
         for (Commit commit : Changelogs.sinceSuccess(run)) {
             people.putIfAbsent(
                     who.key(commit.author()), Message.of("briefing.committed", "committed {0}", commit.id()));
@@ -69,10 +70,10 @@ record Duties(Map<String, Message> people, List<Message> unknown) {
     }
 
     private static void starters(
-            List<Cause> causes, Message what, Map<String, Message> people, UnaryOperator<String> key) {
+            List<Cause> causes, Message involvement, Map<String, Message> people, UnaryOperator<String> key) {
         for (Cause cause : causes) {
             if (cause instanceof Cause.UserIdCause user && user.getUserId() != null) {
-                people.putIfAbsent(key.apply(user.getUserId()), what);
+                people.putIfAbsent(key.apply(user.getUserId()), involvement);
             } else if (cause instanceof Cause.UpstreamCause upstream) {
                 starters(
                         upstream.getUpstreamCauses(),

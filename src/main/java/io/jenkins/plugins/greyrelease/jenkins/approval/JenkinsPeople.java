@@ -39,7 +39,7 @@ import org.springframework.security.core.GrantedAuthority;
 public final class JenkinsPeople implements ApproverDirectory {
     private static final Logger LOGGER = Logger.getLogger(JenkinsPeople.class.getName());
     /** Jenkins' own ids for itself, for people who are not logged in, and for unknown authors. */
-    private static final Set<String> NOBODY = Set.of("system", "anonymous", "unknown");
+    private static final Set<String> RESERVED_IDS = Set.of("system", "anonymous", "unknown");
 
     private final Job<?, ?> job;
     private final Run<?, ?> run;
@@ -58,12 +58,14 @@ public final class JenkinsPeople implements ApproverDirectory {
         if (!Jenkins.get().isUseSecurity()) {
             return true;
         }
-        Optional<Authentication> login = login(person);
+        Optional<Authentication> authentication = authentication(person);
         if (approvers.isEmpty()) {
-            return login.filter(each -> job.hasPermission2(each, GreyPermissions.APPROVE))
+            return authentication
+                    .filter(each -> job.hasPermission2(each, GreyPermissions.APPROVE))
                     .isPresent();
         }
-        return login.filter(each -> approvers.stream().anyMatch(approver -> is(each, approver)))
+        return authentication
+                .filter(each -> approvers.stream().anyMatch(approver -> is(each, approver)))
                 .isPresent();
     }
 
@@ -71,18 +73,22 @@ public final class JenkinsPeople implements ApproverDirectory {
     @Override
     public boolean admits(String person) {
         return !Jenkins.get().isUseSecurity()
-                || login(person)
+                || authentication(person)
                         .filter(each -> FoldersAbove.admit(job, approver -> is(each, approver)))
                         .isPresent();
     }
 
-    private static boolean is(Authentication login, String approver) {
+    private static boolean is(Authentication authentication, String approver) {
         SecurityRealm realm = Jenkins.get().getSecurityRealm();
-        List<String> groups = login.getAuthorities().stream()
+        List<String> groups = authentication.getAuthorities().stream()
                 .map(GrantedAuthority::getAuthority)
                 .toList();
         return new Approver(approver)
-                .is(login.getName(), groups, realm.getUserIdStrategy()::equals, realm.getGroupIdStrategy()::equals);
+                .is(
+                        authentication.getName(),
+                        groups,
+                        realm.getUserIdStrategy()::equals,
+                        realm.getGroupIdStrategy()::equals);
     }
 
     @Override
@@ -119,7 +125,7 @@ public final class JenkinsPeople implements ApproverDirectory {
     @Override
     public boolean mayStop(String person) {
         return !Jenkins.get().isUseSecurity()
-                || login(person)
+                || authentication(person)
                         .filter(each -> job.hasPermission2(each, Item.CANCEL))
                         .isPresent();
     }
@@ -136,11 +142,13 @@ public final class JenkinsPeople implements ApproverDirectory {
     static Optional<String> known(Account account, Realm realm) {
         return account.name().isBlank()
                 ? new MailAddresses(realm).proven(account.email())
-                : Optional.of(account.name()).filter(name -> !isNobody(name)).flatMap(realm::user);
+                : Optional.of(account.name())
+                        .filter(name -> !isReservedId(name))
+                        .flatMap(realm::user);
     }
 
-    private static boolean isNobody(String id) {
-        return NOBODY.contains(id.strip().toLowerCase(Locale.ROOT));
+    private static boolean isReservedId(String id) {
+        return RESERVED_IDS.contains(id.strip().toLowerCase(Locale.ROOT));
     }
 
     @Override
@@ -152,12 +160,12 @@ public final class JenkinsPeople implements ApproverDirectory {
      * The user's authentication: from the current request if the same user made it, otherwise from the realm. The
      * authentication of a thread without a request is ignored, because most such threads run as SYSTEM.
      */
-    private static Optional<Authentication> login(String person) {
+    private static Optional<Authentication> authentication(String person) {
         Authentication current = Jenkins.getAuthentication2();
         if (Stapler.getCurrentRequest2() != null && current.getName().equals(person)) {
             return Optional.of(current);
         }
-        User user = isNobody(person) ? null : User.getById(person, false);
+        User user = isReservedId(person) ? null : User.getById(person, false);
         if (user == null) {
             return Optional.empty();
         }

@@ -58,10 +58,10 @@ public class OpenApprovals {
     }
 
     /** Withdraws the approvals of a run that has ended or was deleted. */
-    void gone(String run, String why) {
+    void withdrawAll(String run, String reason) {
         List<Entry> left =
                 open.stream().filter(each -> each.run().get().equals(run)).toList();
         open.removeAll(left);
-        left.forEach(each -> each.waiting().run().withdraw(Message.plain(why)));
+        left.forEach(each -> each.waiting().run().withdraw(Message.plain(reason)));
     }
 }

@@ -51,28 +51,28 @@ public class SlackVotes extends SignedWebhook {
                 Objects.toString(request.getHeader("X-Slack-Signature"), ""));
         List<NotifySpec> signers = GreyReleaseConfiguration.get().clicked(proof, body.get());
         if (signers.isEmpty()) {
-            answer(response, HttpServletResponse.SC_FORBIDDEN, "this is not signed with the secret of a notification");
+            respond(response, HttpServletResponse.SC_FORBIDDEN, "this is not signed with the secret of a notification");
             return;
         }
         Optional<SlackClick> click = SlackClick.read(body.get());
         if (click.isEmpty()) {
-            answer(response, HttpServletResponse.SC_OK, "this is no vote");
+            respond(response, HttpServletResponse.SC_OK, "this is no vote");
             return;
         }
         SlackClick.Target target = click.get().target();
         Optional<OpenApprovals.Open> open =
                 OpenApprovals.get().find(target.run(), target.ballot().approval());
         if (open.isEmpty()) {
-            answer(response, HttpServletResponse.SC_CONFLICT, "this approval is not, or no more, asked for");
+            respond(response, HttpServletResponse.SC_CONFLICT, "this approval is not, or no more, asked for");
             return;
         }
-        Computer.threadPoolForRemoting.execute(() -> ClickedVote.tell(
+        Computer.threadPoolForRemoting.execute(() -> ClickedVote.submit(
                 click.get(),
                 ClickedVote.accounts(click.get(), signers),
-                open.get().run().elsewhere(),
+                open.get().run().externalVotes(),
                 open.get().people(),
                 ReleaseManager.get().scheduler().now()));
-        answer(response, HttpServletResponse.SC_OK, "");
+        respond(response, HttpServletResponse.SC_OK, "");
     }
 
     /** Slack's requests have no CSRF crumb. */

@@ -25,18 +25,18 @@ record Approvals(SortedMap<String, String> hashes) {
     /**
      * The approval status of a folder's restriction.
      *
-     * @param now the folder's current restriction; empty if it has none
+     * @param current the folder's current restriction; empty if it has none
      * @return empty if the folder has no restriction and none is approved for it
      */
-    Optional<Standing> standing(String folder, Optional<Restricted> now) {
+    Optional<Standing> status(String folder, Optional<Restricted> current) {
         String approved = hashes.get(folder);
-        if (now.isEmpty()) {
+        if (current.isEmpty()) {
             return approved == null ? Optional.empty() : Optional.of(Standing.GONE);
         }
-        if (now.get().hash().equals(approved)) {
+        if (current.get().hash().equals(approved)) {
             return Optional.of(Standing.APPROVED);
         }
-        return Optional.of(now.get().earlierHash().equals(approved) ? Standing.EARLIER : Standing.WAITING);
+        return Optional.of(current.get().earlierHash().equals(approved) ? Standing.EARLIER : Standing.WAITING);
     }
 
     /** Approves this hash for a folder. */

@@ -61,13 +61,13 @@ public class ApprovedRestrictions extends GlobalConfiguration implements Persist
     /** Adds these approvals to the existing ones. */
     public void setApproved(List<String> lines) {
         for (String line : lines == null ? List.<String>of() : lines) {
-            int blank = line.strip().lastIndexOf(' ');
-            if (blank < 0) {
+            int space = line.strip().lastIndexOf(' ');
+            if (space < 0) {
                 LOGGER.warning(() -> "greyReleaseRestrictions: approved: '" + line
                         + "' approves nothing: it must be a folder's full name and a hash with a blank between them");
             } else {
                 change(approvals -> approvals.with(
-                        line.strip().substring(0, blank).strip(), line.strip().substring(blank + 1)));
+                        line.strip().substring(0, space).strip(), line.strip().substring(space + 1)));
             }
         }
     }
@@ -86,15 +86,15 @@ public class ApprovedRestrictions extends GlobalConfiguration implements Persist
     }
 
     /** Approves all existing restrictions on first use. */
-    synchronized void begin() {
+    synchronized void initialize() {
         if (begun) {
             return;
         }
         Approvals all = approvals();
         for (AbstractFolder<?> folder : folders()) {
-            Optional<ReleaseRestriction> there = ReleaseRestriction.of(folder);
-            if (there.isPresent() && !all.hashes().containsKey(folder.getFullName())) {
-                all = all.with(folder.getFullName(), there.get().says().earlierHash());
+            Optional<ReleaseRestriction> existing = ReleaseRestriction.of(folder);
+            if (existing.isPresent() && !all.hashes().containsKey(folder.getFullName())) {
+                all = all.with(folder.getFullName(), existing.get().content().earlierHash());
             }
         }
         hashes = new LinkedHashMap<>(all.hashes());
@@ -112,14 +112,15 @@ public class ApprovedRestrictions extends GlobalConfiguration implements Persist
 
     /** The rule of a folder; empty if it has no restriction and none is approved for it. */
     Optional<FolderRule> rule(AbstractFolder<?> folder) {
-        begin();
-        Optional<Restricted> says = ReleaseRestriction.of(folder).map(ReleaseRestriction::says);
-        Approvals now;
+        initialize();
+        Optional<Restricted> restriction = ReleaseRestriction.of(folder).map(ReleaseRestriction::content);
+        Approvals current;
         synchronized (this) {
-            now = approvals();
+            current = approvals();
         }
-        return now.standing(folder.getFullName(), says)
-                .map(standing -> new FolderRule(folder.getFullName(), standing, says.orElse(Restricted.NOTHING)));
+        return current.status(folder.getFullName(), restriction)
+                .map(standing ->
+                        new FolderRule(folder.getFullName(), standing, restriction.orElse(Restricted.NOTHING)));
     }
 
     /** The rules of all folders that have a current or an approved restriction. */
@@ -134,9 +135,9 @@ public class ApprovedRestrictions extends GlobalConfiguration implements Persist
 
     /** Called when an administrator has saved a folder's restriction, which is empty if the folder has none. */
     void approve(String folder, Optional<ReleaseRestriction> restriction) {
-        begin();
+        initialize();
         change(approvals -> restriction
-                .map(each -> approvals.with(folder, each.says().hash()))
+                .map(each -> approvals.with(folder, each.content().hash()))
                 .orElseGet(() -> approvals.without(folder)));
     }
 
@@ -148,11 +149,11 @@ public class ApprovedRestrictions extends GlobalConfiguration implements Persist
      */
     boolean approve(String folder, String seen) {
         Optional<FolderRule> shown = rules().stream()
-                .filter(rule -> rule.folder().equals(folder) && !rule.standing().counts())
-                .filter(rule -> rule.says().hash().equals(seen))
+                .filter(rule -> rule.folder().equals(folder) && !rule.status().isInEffect())
+                .filter(rule -> rule.restriction().hash().equals(seen))
                 .findFirst();
         shown.ifPresent(rule -> change(approvals ->
-                rule.standing() == Standing.GONE ? approvals.without(folder) : approvals.with(folder, seen)));
+                rule.status() == Standing.GONE ? approvals.without(folder) : approvals.with(folder, seen)));
         return shown.isPresent();
     }
 

@@ -16,7 +16,7 @@ final class ArgumentDefaults {
      * @param defaults by parameter name; null if the job sets no default
      * @param given by parameter name; null or a blank string counts as not given
      */
-    static Map<String, Object> under(StepSpec step, Map<String, ?> defaults, Map<String, Object> given) {
+    static Map<String, Object> merge(StepSpec step, Map<String, ?> defaults, Map<String, Object> given) {
         Map<String, Object> all = new LinkedHashMap<>();
         for (String name : step.names()) {
             Object value = defaults.get(name);

@@ -33,18 +33,18 @@ public record AuthorNames(Map<String, String> people, Set<String> domains) {
     static AuthorNames of(@CheckForNull String text, Problems problems) {
         Map<String, String> people = new TreeMap<>();
         Set<String> domains = new TreeSet<>();
-        for (String word : FormTexts.words(text)) {
-            String[] two = word.split("=", -1);
-            String address = two[0].toLowerCase(Locale.ROOT);
-            if (two.length == 1 && address.matches("@[^@]+")) {
+        for (String word : FormTexts.split(text)) {
+            String[] parts = word.split("=", -1);
+            String address = parts[0].toLowerCase(Locale.ROOT);
+            if (parts.length == 1 && address.matches("@[^@]+")) {
                 domains.add(address);
-            } else if (two.length != 2 || two[1].isEmpty() || !address.matches("[^@]+@[^@]+")) {
+            } else if (parts.length != 2 || parts[1].isEmpty() || !address.matches("[^@]+@[^@]+")) {
                 problems.bad(
                         "names",
                         word,
                         "must be an address with an id, such as eve@home.example=esmith, or a domain"
                                 + " where ids stand before the @, such as @corp.example");
-            } else if (people.putIfAbsent(address, two[1]) != null) {
+            } else if (people.putIfAbsent(address, parts[1]) != null) {
                 problems.bad("names", word, address + " is there twice");
             }
         }

@@ -143,14 +143,15 @@ public final class BuildsEntry implements Describable<BuildsEntry> {
         public FormValidation doCheckNamespace(@QueryParameter String cluster, @QueryParameter String namespace) {
             BuildsEntry entry = new BuildsEntry(null);
             entry.setNamespace(namespace);
-            return ConfigForms.checkBegun(() -> FieldChecks.builds(entry.values(), "namespace"), cluster, namespace);
+            return ConfigForms.checkUnlessEmpty(
+                    () -> FieldChecks.builds(entry.values(), "namespace"), cluster, namespace);
         }
 
         @POST
         public FormValidation doCheckImage(@QueryParameter String cluster, @QueryParameter String image) {
             BuildsEntry entry = new BuildsEntry(null);
             entry.setImage(image);
-            return ConfigForms.checkBegun(() -> FieldChecks.builds(entry.values(), "image"), cluster, image);
+            return ConfigForms.checkUnlessEmpty(() -> FieldChecks.builds(entry.values(), "image"), cluster, image);
         }
 
         /** Lists username/password and secret text credentials. */

@@ -46,8 +46,8 @@ record ClientCertificate(String certificate, String key) {
         return new ClientCertificate(certificates.toString(), pem("PRIVATE KEY", key.getEncoded()));
     }
 
-    private static String pem(String what, byte[] encoded) {
-        return "-----BEGIN " + what + "-----\n" + BASE64.encodeToString(encoded) + "\n-----END " + what + "-----\n";
+    private static String pem(String type, byte[] encoded) {
+        return "-----BEGIN " + type + "-----\n" + BASE64.encodeToString(encoded) + "\n-----END " + type + "-----\n";
     }
 
     @Override

@@ -71,13 +71,13 @@ public final class ClusterEntry implements Describable<ClusterEntry> {
 
     /** The namespaces in which releases are allowed; if empty, all namespaces. */
     public List<String> getNamespaces() {
-        return FormTexts.present(namespaces);
+        return FormTexts.withoutNulls(namespaces);
     }
 
     /** Sets the allowed namespaces. Each string may list several, separated by commas. */
     @DataBoundSetter
     public void setNamespaces(List<String> namespaces) {
-        List<String> words = FormTexts.words(namespaces);
+        List<String> words = FormTexts.split(namespaces);
         this.namespaces = words.isEmpty() ? null : new ArrayList<>(words);
     }
 
@@ -172,7 +172,7 @@ public final class ClusterEntry implements Describable<ClusterEntry> {
         @POST
         public FormValidation doCheckName(
                 @QueryParameter String name, @QueryParameter String context, @QueryParameter String server) {
-            return ConfigForms.checkBegun(() -> problems(new ClusterEntry(name), "name"), name, context, server);
+            return ConfigForms.checkUnlessEmpty(() -> problems(new ClusterEntry(name), "name"), name, context, server);
         }
 
         @POST
@@ -185,7 +185,7 @@ public final class ClusterEntry implements Describable<ClusterEntry> {
         @POST
         public FormValidation doCheckNamespaces(@QueryParameter String value) {
             ClusterEntry entry = new ClusterEntry(null);
-            entry.setNamespaces(FormTexts.words(value));
+            entry.setNamespaces(FormTexts.split(value));
             return ConfigForms.check(() -> problems(entry, "namespaces"));
         }
 
@@ -193,7 +193,7 @@ public final class ClusterEntry implements Describable<ClusterEntry> {
         @POST
         public FormValidation doCheckServer(
                 @QueryParameter String server, @QueryParameter String context, @QueryParameter boolean inCluster) {
-            return ConfigForms.check(() -> problems(reached(context, server, null, inCluster), "server"));
+            return ConfigForms.check(() -> problems(withAccess(context, server, null, inCluster), "server"));
         }
 
         /** Checks that the certificate is valid, and that a server is set. */
@@ -202,7 +202,7 @@ public final class ClusterEntry implements Describable<ClusterEntry> {
                 @QueryParameter String caCertificate,
                 @QueryParameter String server,
                 @QueryParameter boolean inCluster) {
-            ClusterEntry entry = reached(null, server, null, inCluster);
+            ClusterEntry entry = withAccess(null, server, null, inCluster);
             entry.setCaCertificate(caCertificate);
             return ConfigForms.check(() -> problems(entry, "caCertificate"));
         }
@@ -215,8 +215,8 @@ public final class ClusterEntry implements Describable<ClusterEntry> {
                 @QueryParameter String context,
                 @QueryParameter String server,
                 @QueryParameter boolean inCluster) {
-            ClusterEntry entry = reached(context, server, credentialsId, inCluster);
-            return ConfigForms.checkBegun(
+            ClusterEntry entry = withAccess(context, server, credentialsId, inCluster);
+            return ConfigForms.checkUnlessEmpty(
                     () -> ConfigForms.credentialsProblems(credentialsId, problems(entry, "credentialsId")),
                     name,
                     context,
@@ -231,16 +231,16 @@ public final class ClusterEntry implements Describable<ClusterEntry> {
         public FormValidation doTestConnection(StaplerRequest2 request) {
             Jenkins.get().checkPermission(Jenkins.ADMINISTER);
             ClusterEntry entry = new ClusterEntry(request.getParameter("name"));
-            entry.setNamespaces(FormTexts.words(request.getParameter("namespaces")));
+            entry.setNamespaces(FormTexts.split(request.getParameter("namespaces")));
             entry.setContext(request.getParameter("context"));
             entry.setServer(request.getParameter("server"));
             entry.setCaCertificate(request.getParameter("caCertificate"));
             entry.setCredentialsId(request.getParameter("credentialsId"));
             entry.setInCluster(Boolean.parseBoolean(request.getParameter("inCluster")));
-            return ConfigForms.tried(entry);
+            return ConfigForms.testConnection(entry);
         }
 
-        private static ClusterEntry reached(String context, String server, String credentialsId, boolean inCluster) {
+        private static ClusterEntry withAccess(String context, String server, String credentialsId, boolean inCluster) {
             ClusterEntry entry = new ClusterEntry(null);
             entry.setContext(context);
             entry.setServer(server);

@@ -27,9 +27,9 @@ final class ClusterLogins {
 
     private final Function<String, Optional<StandardCredentials>> kept;
 
-    /** @param kept finds credentials by id */
-    ClusterLogins(Function<String, Optional<StandardCredentials>> kept) {
-        this.kept = kept;
+    /** @param lookup finds credentials by id */
+    ClusterLogins(Function<String, Optional<StandardCredentials>> lookup) {
+        this.kept = lookup;
     }
 
     /** Uses the credentials that are available to Jenkins itself, including those with System scope. */

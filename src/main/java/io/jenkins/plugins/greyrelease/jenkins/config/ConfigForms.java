@@ -32,13 +32,13 @@ import jenkins.model.Jenkins;
 
 /** Shared code of the system page's forms: permission checks and the presentation of results. */
 final class ConfigForms {
-    private static final int PATIENCE_SECONDS = 20;
+    private static final int TIMEOUT_SECONDS = 20;
 
     private ConfigForms() {}
 
     /** Checks a field for administrators; for others it always returns OK, so that it reveals nothing. */
     static FormValidation check(Supplier<List<String>> problems) {
-        return Jenkins.get().hasPermission(Jenkins.ADMINISTER) ? shown(problems.get()) : FormValidation.ok();
+        return Jenkins.get().hasPermission(Jenkins.ADMINISTER) ? toValidation(problems.get()) : FormValidation.ok();
     }
 
     /**
@@ -46,14 +46,14 @@ final class ConfigForms {
      *
      * @param typed the fields of the entry that users fill in first
      */
-    static FormValidation checkBegun(Supplier<List<String>> problems, String... typed) {
+    static FormValidation checkUnlessEmpty(Supplier<List<String>> problems, String... typed) {
         return Arrays.stream(typed).allMatch(each -> FormTexts.orNull(each) == null)
                 ? FormValidation.ok()
                 : check(problems);
     }
 
     /** All problems of a field, or OK. */
-    static FormValidation shown(List<String> problems) {
+    static FormValidation toValidation(List<String> problems) {
         return problems.isEmpty() ? FormValidation.ok() : FormValidation.error(String.join("; ", problems));
     }
 
@@ -71,39 +71,39 @@ final class ConfigForms {
                 : List.of("there are no credentials '" + id + "' that Jenkins itself may use");
     }
 
-    /** Tests the cluster in the form; waits for at most {@link #PATIENCE_SECONDS}. */
-    static FormValidation tried(ClusterEntry entry) {
-        return tried("clusters", entry.values(), fleet -> GreyReleaseConfiguration.get()
+    /** Tests the cluster in the form; waits for at most {@link #TIMEOUT_SECONDS}. */
+    static FormValidation testConnection(ClusterEntry entry) {
+        return testConnection("clusters", entry.values(), fleet -> GreyReleaseConfiguration.get()
                 .check(fleet.clusters().get(0))
                 .thenApply(check ->
-                        check.good() ? FormValidation.ok(check.words()) : FormValidation.warning(check.words())));
+                        check.good() ? FormValidation.ok(check.describe()) : FormValidation.warning(check.describe())));
     }
 
     /** Tests the registry in the form, with the same timeout. */
-    static FormValidation tried(RegistryEntry entry) {
-        return tried("registries", entry.values(), fleet -> GreyReleaseConfiguration.get()
+    static FormValidation testConnection(RegistryEntry entry) {
+        return testConnection("registries", entry.values(), fleet -> GreyReleaseConfiguration.get()
                 .check(fleet.registries().get(0))
                 .thenApply(FormValidation::ok));
     }
 
     /** Sends a test notification to the destination in the form, with the same timeout. */
-    static FormValidation tried(NotifyEntry entry) {
-        return tried("notify", entry.values(), fleet -> GreyReleaseConfiguration.get()
+    static FormValidation testConnection(NotifyEntry entry) {
+        return testConnection("notify", entry.values(), fleet -> GreyReleaseConfiguration.get()
                 .check(fleet.notifications().get(0))
                 .thenApply(fine -> FormValidation.ok("it has taken a test event")));
     }
 
-    private static FormValidation tried(
-            String list, Map<String, Object> entry, Function<FleetSpec, CompletableFuture<FormValidation>> ask) {
+    private static FormValidation testConnection(
+            String list, Map<String, Object> entry, Function<FleetSpec, CompletableFuture<FormValidation>> test) {
         try {
-            return ask.apply(FleetReader.of(list, Map.of(list, List.of(entry))))
-                    .get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            return test.apply(FleetReader.of(list, Map.of(list, List.of(entry))))
+                    .get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (BadArgumentsException e) {
             return FormValidation.error(String.join("; ", e.problems()).replace(list + "[0].", ""));
         } catch (ExecutionException e) {
-            return FormValidation.error(Causes.words(e));
+            return FormValidation.error(Causes.describe(e));
         } catch (TimeoutException e) {
-            return FormValidation.error("there was no answer within " + PATIENCE_SECONDS + " s");
+            return FormValidation.error("there was no answer within " + TIMEOUT_SECONDS + " s");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return FormValidation.error("interrupted before there was an answer");
@@ -115,7 +115,7 @@ final class ConfigForms {
      * may not use.
      */
     static List<String> unknownClusters(Item job, String namespace, String text) {
-        List<String> wanted = FormTexts.words(text);
+        List<String> wanted = FormTexts.split(text);
         if (wanted.isEmpty()) {
             return List.of();
         }
@@ -135,7 +135,7 @@ final class ConfigForms {
     /** The names and labels that match no cluster of the fleet. */
     static List<String> unknownClusters(String text) {
         Problems problems = new Problems();
-        ClusterSelection.of(GreyReleaseConfiguration.get().spec().clusters(), FormTexts.words(text), problems);
+        ClusterSelection.of(GreyReleaseConfiguration.get().spec().clusters(), FormTexts.split(text), problems);
         return problems.found();
     }
 
@@ -144,7 +144,7 @@ final class ConfigForms {
         List<String> names = GreyReleaseConfiguration.get().spec().registries().stream()
                 .map(RegistrySpec::name)
                 .toList();
-        return new PushScope(FormTexts.words(text))
+        return new PushScope(FormTexts.split(text))
                 .unknown(names).stream()
                         .map(name -> "no registry is named '" + name + "'" + ProcessNames.hint(name, names))
                         .toList();

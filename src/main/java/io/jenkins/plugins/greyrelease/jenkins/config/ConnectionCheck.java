@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /** The form's connection test for a cluster; the same test as {@code grey doctor}. */
 record ConnectionCheck(ClusterCheck checkup) {
-    private static final int SHOWN = 5;
+    private static final int MAX_LISTED_PROBLEMS = 5;
 
     /**
      * Tests a cluster over a separate connection, which is closed afterwards.
@@ -36,11 +36,11 @@ record ConnectionCheck(ClusterCheck checkup) {
 
     /** Whether releases are possible. */
     boolean good() {
-        return checkup.good();
+        return checkup.isOk();
     }
 
     /** The result in a sentence. */
-    String words() {
+    String describe() {
         String version = "Kubernetes " + checkup.server().version();
         String remarks = String.join(
                 "", checkup.remarks().stream().map(each -> "; " + each).toList());
@@ -48,14 +48,16 @@ record ConnectionCheck(ClusterCheck checkup) {
         if (good()) {
             return version + "; releases are possible in " + where + remarks;
         }
-        List<String> wrong = new ArrayList<>(checkup.problems());
+        List<String> problems = new ArrayList<>(checkup.problems());
         checkup.lacks().stream()
                 .flatMap(each -> each.lacks().stream())
-                .map(Right.Lack::words)
-                .forEach(wrong::add);
-        String more = wrong.size() > SHOWN ? "; and " + (wrong.size() - SHOWN) + " more" : "";
+                .map(Right.Lack::describe)
+                .forEach(problems::add);
+        String more = problems.size() > MAX_LISTED_PROBLEMS
+                ? "; and " + (problems.size() - MAX_LISTED_PROBLEMS) + " more"
+                : "";
         return version + ", but releases are not possible: "
-                + String.join("; ", wrong.subList(0, Math.min(SHOWN, wrong.size()))) + more
+                + String.join("; ", problems.subList(0, Math.min(MAX_LISTED_PROBLEMS, problems.size()))) + more
                 + String.join("", Stream.of(remedies(), remarks).toList());
     }
 

@@ -51,22 +51,22 @@ public final class FleetEntries {
 
     /** The clusters, in order. */
     public List<ClusterEntry> getClusters() {
-        return FormTexts.present(clusters);
+        return FormTexts.withoutNulls(clusters);
     }
 
     @DataBoundSetter
     public void setClusters(List<ClusterEntry> clusters) {
-        this.clusters = clusters == null ? null : new ArrayList<>(FormTexts.present(clusters));
+        this.clusters = clusters == null ? null : new ArrayList<>(FormTexts.withoutNulls(clusters));
     }
 
     /** The registries, in order. */
     public List<RegistryEntry> getRegistries() {
-        return FormTexts.present(registries);
+        return FormTexts.withoutNulls(registries);
     }
 
     @DataBoundSetter
     public void setRegistries(List<RegistryEntry> registries) {
-        this.registries = registries == null ? null : new ArrayList<>(FormTexts.present(registries));
+        this.registries = registries == null ? null : new ArrayList<>(FormTexts.withoutNulls(registries));
     }
 
     /** The Jira server; null if none is configured. */
@@ -121,12 +121,12 @@ public final class FleetEntries {
 
     /** Additional metrics servers, in order. */
     public List<MetricsEntry> getMetrics() {
-        return FormTexts.present(metrics);
+        return FormTexts.withoutNulls(metrics);
     }
 
     @DataBoundSetter
     public void setMetrics(List<MetricsEntry> metrics) {
-        this.metrics = metrics == null ? null : new ArrayList<>(FormTexts.present(metrics));
+        this.metrics = metrics == null ? null : new ArrayList<>(FormTexts.withoutNulls(metrics));
     }
 
     /** The settings for Dockerfile builds; null if they are not configured. */
@@ -141,12 +141,12 @@ public final class FleetEntries {
 
     /** The destinations of notifications, in order. */
     public List<NotifyEntry> getNotify() {
-        return FormTexts.present(notify);
+        return FormTexts.withoutNulls(notify);
     }
 
     @DataBoundSetter
     public void setNotify(List<NotifyEntry> notify) {
-        this.notify = notify == null ? null : new ArrayList<>(FormTexts.present(notify));
+        this.notify = notify == null ? null : new ArrayList<>(FormTexts.withoutNulls(notify));
     }
 
     /** Whether a job may release only if one of its parent folders has a restriction that allows the target. */
@@ -160,25 +160,25 @@ public final class FleetEntries {
     }
 
     /** The fleet that these entries describe, with all problems. Never fails. */
-    FleetAsWritten reading() {
+    FleetAsWritten parse() {
         Map<String, Object> values = new LinkedHashMap<>();
         values.put("clusters", getClusters().stream().map(ClusterEntry::values).toList());
         values.put(
                 "registries",
                 getRegistries().stream().map(RegistryEntry::values).toList());
-        values.put("jira", jira == null ? null : said(jira.values()));
-        values.put("sonarqube", sonarqube == null ? null : said(sonarqube.values()));
-        values.put("gitlab", gitlab == null ? null : said(gitlab.values()));
-        values.put("prometheus", prometheus == null ? null : said(prometheus.values()));
-        values.put("cmdb", cmdb == null ? null : said(cmdb.values()));
+        values.put("jira", jira == null ? null : nullIfBlank(jira.values()));
+        values.put("sonarqube", sonarqube == null ? null : nullIfBlank(sonarqube.values()));
+        values.put("gitlab", gitlab == null ? null : nullIfBlank(gitlab.values()));
+        values.put("prometheus", prometheus == null ? null : nullIfBlank(prometheus.values()));
+        values.put("cmdb", cmdb == null ? null : nullIfBlank(cmdb.values()));
         values.put("metrics", getMetrics().stream().map(MetricsEntry::values).toList());
-        values.put("builds", builds == null ? null : said(builds.values()));
+        values.put("builds", builds == null ? null : nullIfBlank(builds.values()));
         values.put("notify", getNotify().stream().map(NotifyEntry::values).toList());
-        return FleetReader.kept(values);
+        return FleetReader.readLeniently(values);
     }
 
     /** Returns null for an entry without values, so that {@code builds: {}} removes the existing entry. */
-    private static @CheckForNull Map<String, Object> said(Map<String, Object> entry) {
+    private static @CheckForNull Map<String, Object> nullIfBlank(Map<String, Object> entry) {
         return entry.values().stream()
                         .allMatch(text -> text == null || text.toString().isBlank())
                 ? null

@@ -41,9 +41,9 @@ final class FleetNames {
     }
 
     private static List<ClusterSpec> clusters(List<ClusterSpec> all, Item job) {
-        Set<String> namespaces = named(all);
+        Set<String> namespaces = listedNamespaces(all);
         return all.stream()
-                .filter(cluster -> namespaces.stream().anyMatch(each -> isOpen(cluster, each, job)))
+                .filter(cluster -> namespaces.stream().anyMatch(each -> isAllowed(cluster, each, job)))
                 .toList();
     }
 
@@ -62,12 +62,12 @@ final class FleetNames {
     }
 
     private static List<String> namespaces(List<ClusterSpec> all, Item job) {
-        return named(all).stream()
-                .filter(each -> all.stream().anyMatch(cluster -> isOpen(cluster, each, job)))
+        return listedNamespaces(all).stream()
+                .filter(each -> all.stream().anyMatch(cluster -> isAllowed(cluster, each, job)))
                 .toList();
     }
 
-    private static boolean isOpen(ClusterSpec cluster, String namespace, Item job) {
+    private static boolean isAllowed(ClusterSpec cluster, String namespace, Item job) {
         return cluster.allows(namespace)
                 && (job == null
                         || FoldersAbove.problems(job, namespace, List.of(cluster.name()), List.of())
@@ -75,7 +75,7 @@ final class FleetNames {
     }
 
     /** The namespaces that the clusters list, with {@code default} for a cluster that lists none. */
-    private static Set<String> named(List<ClusterSpec> clusters) {
+    private static Set<String> listedNamespaces(List<ClusterSpec> clusters) {
         return clusters.stream()
                 .flatMap(cluster ->
                         cluster.namespaces().isEmpty() ? Stream.of("default") : cluster.namespaces().stream())

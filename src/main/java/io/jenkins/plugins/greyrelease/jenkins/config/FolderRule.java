@@ -8,8 +8,9 @@ import java.util.List;
  * @param folder the full name of the folder
  * @param says the folder's restriction; an empty restriction if it has none
  */
-record FolderRule(String folder, Standing standing, Restricted says) {
-    private static final String SEEN = "; until an administrator looks at it under Manage Jenkins, nothing is allowed";
+record FolderRule(String folder, Standing status, Restricted restriction) {
+    private static final String REVIEW_HINT =
+            "; until an administrator looks at it under Manage Jenkins, nothing is allowed";
 
     /** Whether an administrator has approved a restriction. */
     enum Standing {
@@ -21,23 +22,24 @@ record FolderRule(String folder, Standing standing, Restricted says) {
         /** A non-administrator has removed the restriction. */
         GONE;
 
-        boolean counts() {
+        boolean isInEffect() {
             return this == APPROVED || this == EARLIER;
         }
     }
 
     /** The reason why this rule blocks everything; empty if the restriction is in effect. */
     List<String> objection() {
-        return switch (standing) {
+        return switch (status) {
             case APPROVED, EARLIER -> List.of();
             case WAITING ->
-                List.of("the restriction of folder '" + folder + "' was not saved by an administrator" + SEEN);
+                List.of("the restriction of folder '" + folder + "' was not saved by an administrator" + REVIEW_HINT);
             case GONE ->
-                List.of("the restriction of folder '" + folder + "' was not taken away by an administrator" + SEEN);
+                List.of("the restriction of folder '" + folder + "' was not taken away by an administrator"
+                        + REVIEW_HINT);
         };
     }
 
     boolean namesRegistries() {
-        return standing.counts() && !says.pushes().places().isEmpty();
+        return status.isInEffect() && !restriction.pushes().prefixes().isEmpty();
     }
 }

@@ -34,13 +34,13 @@ record FolderRules(String job, boolean inFolders, List<FolderRule> rules) {
      *     clusters
      */
     record Wish(String namespace, List<ClusterSpec> clusters, List<String> pushes) {
-        private boolean usualPlace() {
+        private boolean usesBuildClusters() {
             return !clusters.isEmpty() && !pushes.isEmpty();
         }
     }
 
     /** Returns every reason to deny the request, each naming the folder and what it allows. Empty if it is allowed. */
-    List<String> problems(Wish wish, Policy policy) {
+    List<String> problems(Wish request, Policy policy) {
         if (!inFolders) {
             return List.of(
                     "'" + job + "' is part of another job, such as a promotion, where the restrictions of folders"
@@ -49,38 +49,38 @@ record FolderRules(String job, boolean inFolders, List<FolderRule> rules) {
         List<String> problems = new ArrayList<>();
         rules.forEach(rule -> problems.addAll(rule.objection()));
         rules.stream()
-                .filter(rule -> rule.standing().counts())
-                .filter(rule -> !(wish.usualPlace() && rule.standing() == Standing.EARLIER))
-                .forEach(rule -> problems.addAll(
-                        ReleaseScope.problems(rule.folder(), rule.says().scopes(), wish.namespace(), wish.clusters())));
+                .filter(rule -> rule.status().isInEffect())
+                .filter(rule -> !(request.usesBuildClusters() && rule.status() == Standing.EARLIER))
+                .forEach(rule -> problems.addAll(ReleaseScope.problems(
+                        rule.folder(), rule.restriction().scopes(), request.namespace(), request.clusters())));
         if (rules.isEmpty() && policy.onlyRestricted()) {
             problems.add("no folder above '" + job + "' says where its jobs may release to; an"
                     + " administrator can allow it in the configuration of a folder, under Grey Release");
         }
         if (problems.isEmpty()) {
-            wish.pushes().forEach(repository -> problems.addAll(pushing(repository, policy)));
+            request.pushes().forEach(repository -> problems.addAll(pushProblems(repository, policy)));
         }
         return problems;
     }
 
-    private List<String> pushing(String repository, Policy policy) {
-        List<FolderRule> naming =
+    private List<String> pushProblems(String repository, Policy policy) {
+        List<FolderRule> rulesWithRegistries =
                 rules.stream().filter(FolderRule::namesRegistries).toList();
-        if (naming.isEmpty() && !rules.isEmpty() && policy.registriesNamed()) {
+        if (rulesWithRegistries.isEmpty() && !rules.isEmpty() && policy.registriesNamed()) {
             return List.of("no folder above '" + job + "' says to which registries its jobs may push; an administrator"
                     + " can add '" + repository + "', or the beginning of it, in the configuration of "
                     + folders() + ", under Grey Release");
         }
-        return naming.stream()
-                .filter(rule -> !rule.says().pushes().allows(repository))
+        return rulesWithRegistries.stream()
+                .filter(rule -> !rule.restriction().pushes().allows(repository))
                 .map(rule -> "folder '" + rule.folder() + "' allows no push to " + repository + "; it allows "
-                        + String.join(", ", rule.says().pushes().places()))
+                        + String.join(", ", rule.restriction().pushes().prefixes()))
                 .toList();
     }
 
     /** Whether pushes are allowed only because no restriction lists registries yet. */
-    boolean untold(Wish wish, Policy policy) {
-        return !wish.pushes().isEmpty()
+    boolean isPushAllowedByDefault(Wish request, Policy policy) {
+        return !request.pushes().isEmpty()
                 && !policy.registriesNamed()
                 && !rules.isEmpty()
                 && rules.stream().noneMatch(FolderRule::namesRegistries);
@@ -102,8 +102,9 @@ record FolderRules(String job, boolean inFolders, List<FolderRule> rules) {
     boolean admits(Predicate<String> isOrBelongsTo) {
         return inFolders
                 && rules.stream()
-                        .allMatch(rule -> rule.standing().counts()
-                                && (rule.says().approvers().isEmpty()
-                                        || rule.says().approvers().stream().anyMatch(isOrBelongsTo)));
+                        .allMatch(rule -> rule.status().isInEffect()
+                                && (rule.restriction().approvers().isEmpty()
+                                        || rule.restriction().approvers().stream()
+                                                .anyMatch(isOrBelongsTo)));
     }
 }

@@ -13,7 +13,7 @@ public class FolderWatch extends ItemListener {
 
     @Override
     public void onLoaded() {
-        ApprovedRestrictions.get().begin();
+        ApprovedRestrictions.get().initialize();
     }
 
     /**
@@ -24,7 +24,7 @@ public class FolderWatch extends ItemListener {
     @Initializer(after = InitMilestone.JOB_CONFIG_ADAPTED)
     public static void installedWithoutRestart() {
         if (Jenkins.get().getInitLevel() == InitMilestone.COMPLETED) {
-            ApprovedRestrictions.get().begin();
+            ApprovedRestrictions.get().initialize();
         }
     }
 

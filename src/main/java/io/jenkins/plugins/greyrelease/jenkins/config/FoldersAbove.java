@@ -31,13 +31,13 @@ public final class FoldersAbove {
      */
     public static List<String> problems(Item job, String namespace, Collection<String> clusters, List<String> pushes) {
         GreyReleaseConfiguration configuration = GreyReleaseConfiguration.get();
-        Wish wish = new Wish(namespace, wanted(configuration.spec(), clusters), pushes);
+        Wish request = new Wish(namespace, resolveClusters(configuration.spec(), clusters), pushes);
         Policy policy = new Policy(
                 configuration.isOnlyRestrictedFolders(),
                 !pushes.isEmpty() && ApprovedRestrictions.get().nameRegistries());
         FolderRules rules = rules(job);
-        List<String> problems = rules.problems(wish, policy);
-        if (problems.isEmpty() && rules.untold(wish, policy)) {
+        List<String> problems = rules.problems(request, policy);
+        if (problems.isEmpty() && rules.isPushAllowedByDefault(request, policy)) {
             LOGGER.info(() -> "'" + job.getFullName() + "' pushes to " + String.join(", ", pushes)
                     + ", and no restriction of a folder names registries yet: add that, or the beginning of it, to "
                     + rules.folders() + " before you name registries anywhere");
@@ -57,12 +57,12 @@ public final class FoldersAbove {
     /** Returns one message for each folder that restricts who may vote for the job. */
     public static List<Message> approvers(Item job) {
         return rules(job).rules().stream()
-                .filter(rule -> !rule.says().approvers().isEmpty())
+                .filter(rule -> !rule.restriction().approvers().isEmpty())
                 .map(rule -> Message.of(
                         "briefing.folder",
                         "folder '{0}' counts only votes of {1}",
                         rule.folder(),
-                        String.join(", ", rule.says().approvers())))
+                        String.join(", ", rule.restriction().approvers())))
                 .toList();
     }
 
@@ -82,7 +82,7 @@ public final class FoldersAbove {
      * Resolves cluster names. A cluster that is no longer in the fleet has no labels, so only a rule that names it can
      * allow it.
      */
-    private static List<ClusterSpec> wanted(FleetSpec fleet, Collection<String> names) {
+    private static List<ClusterSpec> resolveClusters(FleetSpec fleet, Collection<String> names) {
         return names.stream()
                 .map(name -> fleet.cluster(name).orElseGet(() -> ClusterSpec.simulated(name)))
                 .toList();

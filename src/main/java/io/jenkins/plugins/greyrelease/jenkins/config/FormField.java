@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /** A step parameter as a form field, in the form of a pipeline step, a build step or a job's defaults. */
 public final class FormField {
-    private static final Pattern FURTHER_CASE = Pattern.compile("[;；]");
+    private static final Pattern CASE_SEPARATOR = Pattern.compile("[;；]");
 
     private final StepSpec spec;
     private final Parameter<?> parameter;
@@ -61,12 +61,12 @@ public final class FormField {
      * them.
      */
     String placeholder(Language language) {
-        if (parameter.otherwise().isEmpty()) {
+        if (parameter.defaultDescription().isEmpty()) {
             return parameter.type() == Type.BATCHES
                     ? language.say("page.example", "for example: {0}", "1, 50%, rest")
                     : "";
         }
-        String[] cases = FURTHER_CASE.split(new StepTexts(spec, language).otherwise(parameter), 2);
+        String[] cases = CASE_SEPARATOR.split(new StepTexts(spec, language).defaultText(parameter), 2);
         return cases.length > 1 ? cases[0] + " …" : cases[0];
     }
 
@@ -76,7 +76,9 @@ public final class FormField {
      * @param value the value to display
      */
     public boolean isBox(String value) {
-        return parameter.type() == Type.BOOLEAN && parameter.otherwise().equals("false") && isOffered(value);
+        return parameter.type() == Type.BOOLEAN
+                && parameter.defaultDescription().equals("false")
+                && isOffered(value);
     }
 
     /**
@@ -119,9 +121,9 @@ public final class FormField {
      * they are registries or versions.
      */
     public String getPicker() {
-        boolean site =
+        boolean isCluster =
                 spec.equals(ClusterFailoverArgs.SPEC) && Set.of("from", "to").contains(parameter.name());
-        return site ? "clusters" : parameter.name();
+        return isCluster ? "clusters" : parameter.name();
     }
 
     /** Whether a picker adds names instead of replacing the text. */

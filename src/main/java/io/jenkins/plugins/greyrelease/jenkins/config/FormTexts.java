@@ -23,7 +23,7 @@ final class FormTexts {
     }
 
     /** Splits a string at commas and whitespace. */
-    static List<String> words(String text) {
+    static List<String> split(String text) {
         return text == null
                 ? List.of()
                 : Arrays.stream(text.split("[,\\s]+"))
@@ -42,12 +42,14 @@ final class FormTexts {
     }
 
     /** Removes nulls, which hand-written files and scripts can introduce. */
-    static <T> List<T> present(Collection<T> all) {
+    static <T> List<T> withoutNulls(Collection<T> all) {
         return all == null ? List.of() : all.stream().filter(Objects::nonNull).toList();
     }
 
     /** Splits every element at commas and whitespace, because a form submits a list as one string. */
-    static List<String> words(Collection<String> texts) {
-        return present(texts).stream().flatMap(text -> words(text).stream()).toList();
+    static List<String> split(Collection<String> texts) {
+        return withoutNulls(texts).stream()
+                .flatMap(text -> split(text).stream())
+                .toList();
     }
 }

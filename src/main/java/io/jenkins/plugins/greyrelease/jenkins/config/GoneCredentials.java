@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * <p>Thread-safe.
  */
 final class GoneCredentials {
-    private static final Duration FRESH = Duration.ofSeconds(30);
+    private static final Duration CACHE_TTL = Duration.ofSeconds(30);
 
     private final Predicate<String> there;
     private final Executor blocking;
@@ -28,27 +28,27 @@ final class GoneCredentials {
     private boolean asking;
     private List<String> gone = List.of();
 
-    /** @param there tests whether credentials with the given ID exist; may block */
-    GoneCredentials(Predicate<String> there, Executor blocking, Scheduler scheduler) {
-        this.there = there;
+    /** @param exists tests whether credentials with the given ID exist; may block */
+    GoneCredentials(Predicate<String> exists, Executor blocking, Scheduler scheduler) {
+        this.there = exists;
         this.blocking = blocking;
         this.scheduler = scheduler;
     }
 
     /** Returns one message for each credential that the last lookup found missing. Does not block. */
     synchronized List<String> of(FleetSpec fleet) {
-        boolean fresh =
-                fleet.equals(asked) && scheduler.elapsed().minus(askedAt).compareTo(FRESH) < 0;
-        if (!asking && !fresh) {
+        boolean cacheValid =
+                fleet.equals(asked) && scheduler.elapsed().minus(askedAt).compareTo(CACHE_TTL) < 0;
+        if (!asking && !cacheValid) {
             asking = true;
             asked = fleet;
             askedAt = scheduler.elapsed();
-            blocking.execute(() -> ask(fleet));
+            blocking.execute(() -> lookUp(fleet));
         }
         return gone;
     }
 
-    private void ask(FleetSpec fleet) {
+    private void lookUp(FleetSpec fleet) {
         List<String> found = gone;
         try {
             found = uses(fleet)
@@ -56,11 +56,11 @@ final class GoneCredentials {
                     .map(use -> use.by() + ": there are no credentials '" + use.id() + "' that Jenkins itself may use")
                     .toList();
         } finally {
-            answer(found);
+            storeResult(found);
         }
     }
 
-    private synchronized void answer(List<String> found) {
+    private synchronized void storeResult(List<String> found) {
         gone = found;
         asking = false;
     }

@@ -225,12 +225,12 @@ public class GreyReleaseConfiguration extends GlobalConfiguration implements Per
      * Returns the configured fleet, including the problems of its entries. It has no clusters if nothing is configured.
      */
     public FleetSpec spec() {
-        return entries().reading().spec();
+        return entries().parse().spec();
     }
 
     /** Returns all configuration problems, including missing credentials and extensions. Does not block. */
     List<String> problems() {
-        FleetAsWritten reading = entries().reading();
+        FleetAsWritten reading = entries().parse();
         return Stream.of(reading.problems(), gone.of(reading.spec()), LiveServices.missing(reading.spec(), extensions))
                 .flatMap(List::stream)
                 .toList();
@@ -282,7 +282,7 @@ public class GreyReleaseConfiguration extends GlobalConfiguration implements Per
         return spec().notifications().stream()
                 .filter(each -> each.form().equals(NotifySpec.SLACK))
                 .filter(each -> each.signedWith()
-                        .filter(id -> proof.holds(clickSecret(id), body, scheduler.now()))
+                        .filter(id -> proof.isValid(clickSecret(id), body, scheduler.now()))
                         .isPresent())
                 .toList();
     }
@@ -291,8 +291,8 @@ public class GreyReleaseConfiguration extends GlobalConfiguration implements Per
         return clickSecrets
                 .computeIfAbsent(
                         id,
-                        same -> new RecentSecret(
-                                () -> serviceLogins.secret(same),
+                        secretId -> new RecentSecret(
+                                () -> serviceLogins.secret(secretId),
                                 scheduler,
                                 e -> LOGGER.log(
                                         Level.WARNING, "Clicks in Slack cannot be checked: {0}", e.getMessage())))
@@ -300,8 +300,8 @@ public class GreyReleaseConfiguration extends GlobalConfiguration implements Per
     }
 
     private Cluster open(ClusterSpec cluster) {
-        FleetSpec alone = FleetSpec.of(List.of(cluster));
-        return new KubernetesFleet(alone, this::login, scheduler)
+        FleetSpec singleClusterFleet = FleetSpec.of(List.of(cluster));
+        return new KubernetesFleet(singleClusterFleet, this::login, scheduler)
                 .fleet()
                 .members()
                 .get(0)
@@ -330,8 +330,8 @@ public class GreyReleaseConfiguration extends GlobalConfiguration implements Per
     /** Sends a test notification to a destination that may not be saved yet. Fails with a human-readable message. */
     CompletableFuture<Void> check(NotifySpec spec) {
         String url = Optional.ofNullable(Jenkins.get().getRootUrl()).orElse("");
-        Notice nothing = Notice.test(scheduler.now(), url, "an administrator sent a test notification");
-        return NoticeDelivery.tried(liveDestinations.of(spec), nothing);
+        Notice testNotice = Notice.test(scheduler.now(), url, "an administrator sent a test notification");
+        return NoticeDelivery.sendOnce(liveDestinations.of(spec), testNotice);
     }
 
     /** Saves the submitted system page. */

@@ -40,16 +40,16 @@ public final class JobDefaults extends OptionalJobProperty<Job<?, ?>> {
      */
     public static Map<String, Object> under(Job<?, ?> job, StepSpec step, Map<String, Object> given) {
         JobDefaults defaults = job.getProperty(JobDefaults.class);
-        return defaults == null ? given : ArgumentDefaults.under(step, defaults.values(), given);
+        return defaults == null ? given : ArgumentDefaults.merge(step, defaults.values(), given);
     }
 
     private Map<String, Object> values() {
         Map<String, Object> values = new LinkedHashMap<>();
         values.put("app", app);
         values.put("namespace", namespace);
-        values.put("clusters", clusters == null ? null : FormTexts.words(clusters));
+        values.put("clusters", clusters == null ? null : FormTexts.split(clusters));
         values.put("batches", batches);
-        values.put("approvers", approvers == null ? null : FormTexts.words(approvers));
+        values.put("approvers", approvers == null ? null : FormTexts.split(approvers));
         return values;
     }
 
@@ -145,14 +145,14 @@ public final class JobDefaults extends OptionalJobProperty<Job<?, ?>> {
             if (job == null || !job.hasPermission(Item.CONFIGURE)) {
                 return FormValidation.ok();
             }
-            return ConfigForms.shown(ConfigForms.unknownClusters(job, namespace, value));
+            return ConfigForms.toValidation(ConfigForms.unknownClusters(job, namespace, value));
         }
 
         private static FormValidation check(Item job, String name, String value) {
             if (job == null || !job.hasPermission(Item.CONFIGURE) || FormTexts.orNull(value) == null) {
                 return FormValidation.ok();
             }
-            return ConfigForms.shown(StepArguments.problems(StepCatalog.CANARY_BATCH, name, value));
+            return ConfigForms.toValidation(StepArguments.problems(StepCatalog.CANARY_BATCH, name, value));
         }
     }
 }

@@ -85,14 +85,14 @@ public final class NotifyEntry implements Describable<NotifyEntry> {
 
     /** Returns the events to send. An empty list means all events. */
     public List<String> getEvents() {
-        return FormTexts.present(events);
+        return FormTexts.withoutNulls(events);
     }
 
     /** Sets the events to send. Each element may be a comma-separated list. */
     @DataBoundSetter
     public void setEvents(List<String> events) {
-        List<String> words = FormTexts.words(events);
-        this.events = words.isEmpty() ? null : new ArrayList<>(words);
+        List<String> names = FormTexts.split(events);
+        this.events = names.isEmpty() ? null : new ArrayList<>(names);
     }
 
     /** Returns {@link #getEvents} as one string, for the form. */
@@ -169,7 +169,7 @@ public final class NotifyEntry implements Describable<NotifyEntry> {
             NotifyEntry entry = new NotifyEntry(null, null);
             entry.setForm(form);
             entry.setSecretId(secretId);
-            return ConfigForms.checkBegun(
+            return ConfigForms.checkUnlessEmpty(
                     () -> ConfigForms.credentialsProblems(
                             secretId, FieldChecks.entry(LIST, entry.values(), "secretId")),
                     secretId,
@@ -181,7 +181,7 @@ public final class NotifyEntry implements Describable<NotifyEntry> {
         @POST
         public FormValidation doCheckEvents(@QueryParameter String value) {
             NotifyEntry entry = new NotifyEntry(null, null);
-            entry.setEvents(FormTexts.words(value));
+            entry.setEvents(FormTexts.split(value));
             return ConfigForms.check(() -> FieldChecks.entry(LIST, entry.values(), "events"));
         }
 
@@ -205,7 +205,7 @@ public final class NotifyEntry implements Describable<NotifyEntry> {
             entry.setSecretId(request.getParameter("secretId"));
             entry.setCredentialsId(request.getParameter("credentialsId"));
             entry.setCaCertificate(request.getParameter("caCertificate"));
-            return ConfigForms.tried(entry);
+            return ConfigForms.testConnection(entry);
         }
     }
 }

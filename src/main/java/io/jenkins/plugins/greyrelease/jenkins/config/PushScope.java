@@ -7,11 +7,11 @@ import java.util.List;
  *
  * @param places registry names, each optionally followed by a slash and a path prefix; {@code *} matches any registry
  */
-record PushScope(List<String> places) {
+record PushScope(List<String> prefixes) {
     private static final String ANY = "*";
 
     PushScope {
-        places = List.copyOf(places);
+        prefixes = List.copyOf(prefixes);
     }
 
     /**
@@ -22,25 +22,25 @@ record PushScope(List<String> places) {
      * @param repository the repository path, starting with the registry name
      */
     boolean allows(String repository) {
-        return places.stream().anyMatch(place -> has(place, repository));
+        return prefixes.stream().anyMatch(prefix -> contains(prefix, repository));
     }
 
-    private static boolean has(String place, String repository) {
-        String whole = place.equals(ANY) || place.startsWith(ANY + "/")
-                ? registry(repository) + place.substring(ANY.length())
-                : place;
-        return (repository + "/").startsWith(whole.endsWith("/") ? whole : whole + "/");
+    private static boolean contains(String prefix, String repository) {
+        String resolved = prefix.equals(ANY) || prefix.startsWith(ANY + "/")
+                ? registry(repository) + prefix.substring(ANY.length())
+                : prefix;
+        return (repository + "/").startsWith(resolved.endsWith("/") ? resolved : resolved + "/");
     }
 
     /** Returns the registry name of a prefix. */
-    static String registry(String place) {
-        int slash = place.indexOf('/');
-        return slash < 0 ? place : place.substring(0, slash);
+    static String registry(String prefix) {
+        int slash = prefix.indexOf('/');
+        return slash < 0 ? prefix : prefix.substring(0, slash);
     }
 
     /** Returns the referenced registries that are not in the given list. */
     List<String> unknown(List<String> registries) {
-        return places.stream()
+        return prefixes.stream()
                 .map(PushScope::registry)
                 .filter(name -> !name.equals(ANY) && !registries.contains(name))
                 .distinct()

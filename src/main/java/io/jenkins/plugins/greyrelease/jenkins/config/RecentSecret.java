@@ -12,7 +12,7 @@ import java.util.function.Supplier;
  * Thread-safe.
  */
 final class RecentSecret {
-    private static final Duration KEPT = Duration.ofSeconds(5);
+    private static final Duration CACHE_TTL = Duration.ofSeconds(5);
 
     private final Supplier<String> source;
     private final Scheduler scheduler;
@@ -24,12 +24,12 @@ final class RecentSecret {
 
     /**
      * @param source reads the secret, or returns an empty string if there is none; may block
-     * @param trouble called when the secret cannot be read; not called again until after a successful read
+     * @param onFailure called when the secret cannot be read; not called again until after a successful read
      */
-    RecentSecret(Supplier<String> source, Scheduler scheduler, Consumer<RuntimeException> trouble) {
+    RecentSecret(Supplier<String> source, Scheduler scheduler, Consumer<RuntimeException> onFailure) {
         this.source = source;
         this.scheduler = scheduler;
-        this.trouble = trouble;
+        this.trouble = onFailure;
     }
 
     /**
@@ -39,8 +39,8 @@ final class RecentSecret {
     String get() {
         if (looking.tryLock()) {
             try {
-                if (lookedAt == null || scheduler.elapsed().minus(lookedAt).compareTo(KEPT) >= 0) {
-                    secret = look();
+                if (lookedAt == null || scheduler.elapsed().minus(lookedAt).compareTo(CACHE_TTL) >= 0) {
+                    secret = read();
                     lookedAt = scheduler.elapsed();
                 }
             } finally {
@@ -50,7 +50,7 @@ final class RecentSecret {
         return secret;
     }
 
-    private String look() {
+    private String read() {
         try {
             String found = source.get();
             told = false;

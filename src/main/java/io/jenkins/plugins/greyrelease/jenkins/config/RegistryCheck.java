@@ -28,8 +28,9 @@ final class RegistryCheck {
             Function<RegistrySpec, ServiceLogin> logins,
             Supplier<HttpClient.Builder> builders,
             Scheduler scheduler) {
-        LiveRegistries alone = new LiveRegistries(builders, logins, scheduler, new RandomIds());
-        return alone.of(List.of(spec), "")
+        LiveRegistries registries = new LiveRegistries(builders, logins, scheduler, new RandomIds());
+        return registries
+                .of(List.of(spec), "")
                 .all()
                 .get(0)
                 .registry()
@@ -37,7 +38,7 @@ final class RegistryCheck {
                 .thenApply(in -> spec.credentials().isEmpty()
                         ? "it answers, and lets anybody in"
                         : "it answers, and takes the credentials"
-                                + PlainHttp.remark(spec.url())
+                                + PlainHttp.warning(spec.url())
                                         .map(remark -> "; " + remark)
                                         .orElse(""));
     }

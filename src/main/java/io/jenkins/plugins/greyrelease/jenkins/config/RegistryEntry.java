@@ -113,7 +113,7 @@ public final class RegistryEntry implements Describable<RegistryEntry> {
             RegistryEntry entry = new RegistryEntry(request.getParameter("name"), request.getParameter("url"));
             entry.setCaCertificate(request.getParameter("caCertificate"));
             entry.setCredentialsId(request.getParameter("credentialsId"));
-            return ConfigForms.tried(entry);
+            return ConfigForms.testConnection(entry);
         }
     }
 }

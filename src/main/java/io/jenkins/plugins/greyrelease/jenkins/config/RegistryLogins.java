@@ -7,12 +7,12 @@ import io.jenkins.plugins.greyrelease.kube.fleet.FleetSpec.RegistrySpec;
  * Supplies registry credentials. Access is anonymous if none are configured. Failures throw an
  * {@link IllegalStateException} with a one-sentence message that contains no secrets.
  */
-record RegistryLogins(ServiceLogins kept) {
+record RegistryLogins(ServiceLogins logins) {
 
     /** Returns the current credentials. May block, because credentials may be stored outside Jenkins. */
     ServiceLogin of(RegistrySpec registry) {
         return registry.credentials()
-                .map(id -> kept.of(
+                .map(id -> logins.of(
                         id, "are neither user and password nor a token (secret text), as a registry wants them"))
                 .orElseGet(ServiceLogin.Anonymous::new);
     }

@@ -42,7 +42,7 @@ public final class ReleaseRestriction extends AbstractFolderProperty<AbstractFol
 
     /** Returns the rules. An empty list allows nothing. */
     public List<ReleaseRule> getRules() {
-        return FormTexts.present(rules);
+        return FormTexts.withoutNulls(rules);
     }
 
     /**
@@ -70,13 +70,13 @@ public final class ReleaseRestriction extends AbstractFolderProperty<AbstractFol
 
     /** Returns a human-readable description of the restriction. */
     public List<String> getWords() {
-        return says().words();
+        return content().describe();
     }
 
-    Restricted says() {
+    Restricted content() {
         return new Restricted(
                 getRules().stream().map(ReleaseRule::scope).toList(),
-                new PushScope(FormTexts.words(registries)),
+                new PushScope(FormTexts.split(registries)),
                 FormTexts.names(approvers));
     }
 
@@ -91,7 +91,7 @@ public final class ReleaseRestriction extends AbstractFolderProperty<AbstractFol
         if (!DescriptorImpl.mayConfigure()) {
             return this;
         }
-        return form == null ? DescriptorImpl.saved(request, null) : super.reconfigure(request, form);
+        return form == null ? DescriptorImpl.approveSaved(request, null) : super.reconfigure(request, form);
     }
 
     /** Describes and validates the form. */
@@ -120,13 +120,13 @@ public final class ReleaseRestriction extends AbstractFolderProperty<AbstractFol
             if (!mayConfigure()) {
                 return null;
             }
-            return saved(
+            return approveSaved(
                     request,
                     form.optBoolean("restricted") ? (ReleaseRestriction) super.newInstance(request, form) : null);
         }
 
         /** Approves whatever an administrator saves, including the removal of a restriction. */
-        private static ReleaseRestriction saved(StaplerRequest2 request, ReleaseRestriction restriction) {
+        private static ReleaseRestriction approveSaved(StaplerRequest2 request, ReleaseRestriction restriction) {
             AbstractFolder<?> folder = request.findAncestorObject(AbstractFolder.class);
             if (folder != null) {
                 ApprovedRestrictions.get().approve(folder.getFullName(), Optional.ofNullable(restriction));

@@ -45,7 +45,7 @@ public final class ReleaseRule implements Describable<ReleaseRule> {
     }
 
     ReleaseScope scope() {
-        return new ReleaseScope(FormTexts.words(clusters), FormTexts.words(namespaces));
+        return new ReleaseScope(FormTexts.split(clusters), FormTexts.split(namespaces));
     }
 
     /** Describes and validates the form. */
@@ -67,7 +67,7 @@ public final class ReleaseRule implements Describable<ReleaseRule> {
         @POST
         public FormValidation doCheckNamespaces(@QueryParameter String value) {
             return ConfigForms.check(
-                    () -> FieldChecks.entry("clusters", Map.of("namespaces", FormTexts.words(value)), "namespaces"));
+                    () -> FieldChecks.entry("clusters", Map.of("namespaces", FormTexts.split(value)), "namespaces"));
         }
     }
 }

@@ -18,11 +18,11 @@ record ReleaseScope(List<String> clusters, List<String> namespaces) {
     }
 
     boolean allows(ClusterSpec cluster, String namespace) {
-        return (clusters.isEmpty() || clusters.stream().anyMatch(cluster::isMeantBy))
+        return (clusters.isEmpty() || clusters.stream().anyMatch(cluster::matches))
                 && (namespaces.isEmpty() || namespaces.contains(namespace));
     }
 
-    String words() {
+    String describe() {
         return (clusters.isEmpty() ? "every cluster" : String.join(", ", clusters))
                 + " in "
                 + (namespaces.isEmpty() ? "every namespace" : "namespace " + String.join(", ", namespaces));
@@ -47,7 +47,9 @@ record ReleaseScope(List<String> clusters, List<String> namespaces) {
                                 ? "none at all"
                                 : String.join(
                                         "; ",
-                                        scopes.stream().map(ReleaseScope::words).toList())));
+                                        scopes.stream()
+                                                .map(ReleaseScope::describe)
+                                                .toList())));
             }
         }
         return problems;

@@ -32,8 +32,8 @@ record Restricted(List<ReleaseScope> scopes, PushScope pushes, List<String> appr
     private String hash(String kind) {
         StringBuilder text = new StringBuilder(kind);
         scopes.forEach(scope -> line(line(text, "clusters", scope.clusters()), "namespaces", scope.namespaces()));
-        if (!pushes.places().isEmpty()) {
-            line(text, "registries", pushes.places());
+        if (!pushes.prefixes().isEmpty()) {
+            line(text, "registries", pushes.prefixes());
         }
         if (!approvers.isEmpty()) {
             line(text, "approvers", approvers);
@@ -42,21 +42,21 @@ record Restricted(List<ReleaseScope> scopes, PushScope pushes, List<String> appr
     }
 
     /** The encoding is unambiguous because no value contains a comma or a newline. */
-    private static StringBuilder line(StringBuilder text, String name, List<String> words) {
-        return text.append(name).append(' ').append(String.join(",", words)).append('\n');
+    private static StringBuilder line(StringBuilder text, String name, List<String> values) {
+        return text.append(name).append(' ').append(String.join(",", values)).append('\n');
     }
 
     /** Returns a description with one line for each part. */
-    List<String> words() {
-        List<String> releases = scopes.stream().map(ReleaseScope::words).toList();
-        List<String> words = new ArrayList<>();
-        words.add("releases to " + (releases.isEmpty() ? "no cluster" : String.join("; ", releases)));
-        if (!pushes.places().isEmpty()) {
-            words.add("pushes to " + String.join(", ", pushes.places()));
+    List<String> describe() {
+        List<String> releases = scopes.stream().map(ReleaseScope::describe).toList();
+        List<String> values = new ArrayList<>();
+        values.add("releases to " + (releases.isEmpty() ? "no cluster" : String.join("; ", releases)));
+        if (!pushes.prefixes().isEmpty()) {
+            values.add("pushes to " + String.join(", ", pushes.prefixes()));
         }
         if (!approvers.isEmpty()) {
-            words.add("votes of " + String.join(", ", approvers) + " only");
+            values.add("votes of " + String.join(", ", approvers) + " only");
         }
-        return words;
+        return values;
     }
 }

@@ -23,29 +23,29 @@ public class RestrictionMonitor extends AdministrativeMonitor {
     @Override
     public boolean isActivated() {
         List<FolderRule> rules = ApprovedRestrictions.get().rules();
-        return rules.stream().anyMatch(rule -> !rule.standing().counts())
-                || !silent(rules).isEmpty();
+        return rules.stream().anyMatch(rule -> !rule.status().isInEffect())
+                || !foldersWithUnrestrictedPushes(rules).isEmpty();
     }
 
     /** Returns the restrictions that a non-administrator has written, moved or removed. */
     public List<Waiting> getWaiting() {
         return ApprovedRestrictions.get().rules().stream()
-                .filter(rule -> !rule.standing().counts())
+                .filter(rule -> !rule.status().isInEffect())
                 .map(Waiting::new)
                 .toList();
     }
 
     /** Returns the restricted folders whose jobs may push anywhere because no restriction lists registries yet. */
     public List<String> getSilent() {
-        return silent(ApprovedRestrictions.get().rules());
+        return foldersWithUnrestrictedPushes(ApprovedRestrictions.get().rules());
     }
 
-    private static List<String> silent(List<FolderRule> rules) {
+    private static List<String> foldersWithUnrestrictedPushes(List<FolderRule> rules) {
         boolean open = rules.stream().noneMatch(FolderRule::namesRegistries)
                 && !GreyReleaseConfiguration.get().getRegistries().isEmpty();
         return open
                 ? rules.stream()
-                        .filter(rule -> rule.standing().counts())
+                        .filter(rule -> rule.status().isInEffect())
                         .map(FolderRule::folder)
                         .toList()
                 : List.of();
@@ -66,14 +66,14 @@ public class RestrictionMonitor extends AdministrativeMonitor {
 
         /** Describes what the restriction would allow once approved. */
         public List<String> getWords() {
-            return rule.standing() == FolderRule.Standing.GONE
+            return rule.status() == FolderRule.Standing.GONE
                     ? List.of("no restriction any more")
-                    : rule.says().words();
+                    : rule.restriction().describe();
         }
 
         /** Identifies the version that the page shows. */
         public String getHash() {
-            return rule.says().hash();
+            return rule.restriction().hash();
         }
     }
 

@@ -52,13 +52,13 @@ public abstract class ServerDescriptor<T extends Describable<T>> extends Descrip
         /** Checks the name; whether it is unique is checked when everything is saved. */
         @POST
         public FormValidation doCheckName(@QueryParameter String name, @QueryParameter String url) {
-            return ConfigForms.checkBegun(() -> problems("name", FormTexts.orNull(name)), name, url);
+            return ConfigForms.checkUnlessEmpty(() -> problems("name", FormTexts.orNull(name)), name, url);
         }
 
         /** Checks that the value is a URL. */
         @POST
         public FormValidation doCheckUrl(@QueryParameter String name, @QueryParameter String url) {
-            return ConfigForms.checkBegun(() -> problems("url", FormTexts.address(url)), name, url);
+            return ConfigForms.checkUnlessEmpty(() -> problems("url", FormTexts.address(url)), name, url);
         }
     }
 }

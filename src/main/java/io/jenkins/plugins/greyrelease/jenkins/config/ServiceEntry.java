@@ -133,7 +133,7 @@ public final class ServiceEntry implements Describable<ServiceEntry> {
 
         @POST
         public FormValidation doCheckUrl(@QueryParameter String url, @QueryParameter String credentialsId) {
-            return ConfigForms.checkBegun(() -> problems("url", FormTexts.address(url)), url, credentialsId);
+            return ConfigForms.checkUnlessEmpty(() -> problems("url", FormTexts.address(url)), url, credentialsId);
         }
     }
 }

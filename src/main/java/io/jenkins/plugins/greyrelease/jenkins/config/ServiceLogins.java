@@ -13,13 +13,13 @@ import org.jenkinsci.plugins.plaincredentials.StringCredentials;
  * {@link IllegalStateException} with a one-sentence message that contains no secrets.
  */
 final class ServiceLogins {
-    private static final String CHOOSE = "choose others on the system page, under Grey Release";
+    private static final String REMEDY = "choose others on the system page, under Grey Release";
 
     private final Function<String, Optional<StandardCredentials>> kept;
 
-    /** @param kept finds credentials by ID */
-    ServiceLogins(Function<String, Optional<StandardCredentials>> kept) {
-        this.kept = kept;
+    /** @param lookup finds credentials by ID */
+    ServiceLogins(Function<String, Optional<StandardCredentials>> lookup) {
+        this.kept = lookup;
     }
 
     /** Returns the current credentials. May block, because credentials may be stored outside Jenkins. */
@@ -27,15 +27,17 @@ final class ServiceLogins {
         return of(id, "are neither a token (secret text) nor user and password");
     }
 
-    /** @param wrong the part of the error message that explains why credentials of another type are unusable */
-    ServiceLogin of(String id, String wrong) {
+    /**
+     * @param wrongTypeMessage the part of the error message that explains why credentials of another type are unusable
+     */
+    ServiceLogin of(String id, String wrongTypeMessage) {
         StandardCredentials credentials = credentials(id);
         if (credentials instanceof StringCredentials token) {
             return new ServiceLogin.Bearer(token.getSecret().getPlainText());
         } else if (credentials instanceof StandardUsernamePasswordCredentials user) {
             return new ServiceLogin.Basic(user.getUsername(), user.getPassword().getPlainText());
         }
-        throw new AdvisedException("the credentials '" + id + "' " + wrong, CHOOSE);
+        throw new AdvisedException("the credentials '" + id + "' " + wrongTypeMessage, REMEDY);
     }
 
     /** Returns the value of a secret text credential. */
@@ -43,7 +45,7 @@ final class ServiceLogins {
         if (credentials(id) instanceof StringCredentials secret) {
             return secret.getSecret().getPlainText();
         }
-        throw new AdvisedException("the credentials '" + id + "' are no secret text", CHOOSE);
+        throw new AdvisedException("the credentials '" + id + "' are no secret text", REMEDY);
     }
 
     private StandardCredentials credentials(String id) {
@@ -51,6 +53,6 @@ final class ServiceLogins {
                 .orElseThrow(() -> new AdvisedException(
                         "there are no credentials '" + id
                                 + "' that Jenkins itself may use: they were deleted, or belong to a folder or a user",
-                        CHOOSE));
+                        REMEDY));
     }
 }

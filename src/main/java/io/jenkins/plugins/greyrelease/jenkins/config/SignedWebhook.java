@@ -18,7 +18,7 @@ import org.kohsuke.stapler.StaplerResponse2;
  * message that is not signed with a configured secret.
  */
 public abstract class SignedWebhook implements UnprotectedRootAction {
-    private static final int LONGEST = 1 << 20;
+    private static final int MAX_BODY_BYTES = 1 << 20;
 
     /** Returns null, because the endpoint has no page to link to. */
     @Override
@@ -29,19 +29,19 @@ public abstract class SignedWebhook implements UnprotectedRootAction {
     /** Reads the request body. If it is too large, responds with 413 and returns empty. */
     protected static Optional<byte[]> body(StaplerRequest2 request, StaplerResponse2 response, String tooLong)
             throws IOException {
-        byte[] body = request.getInputStream().readNBytes(LONGEST + 1);
-        if (body.length > LONGEST) {
-            answer(response, HttpServletResponse.SC_REQUEST_ENTITY_TOO_LARGE, tooLong);
+        byte[] body = request.getInputStream().readNBytes(MAX_BODY_BYTES + 1);
+        if (body.length > MAX_BODY_BYTES) {
+            respond(response, HttpServletResponse.SC_REQUEST_ENTITY_TOO_LARGE, tooLong);
             return Optional.empty();
         }
         return Optional.of(body);
     }
 
     /** Sends a plain-text response. */
-    protected static void answer(StaplerResponse2 response, int status, String words) throws IOException {
+    protected static void respond(StaplerResponse2 response, int status, String message) throws IOException {
         response.setStatus(status);
         response.setContentType("text/plain;charset=UTF-8");
-        response.getOutputStream().write(words.getBytes(StandardCharsets.UTF_8));
+        response.getOutputStream().write(message.getBytes(StandardCharsets.UTF_8));
     }
 
     /**
@@ -58,8 +58,8 @@ public abstract class SignedWebhook implements UnprotectedRootAction {
         @Override
         public boolean process(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
                 throws IOException, ServletException {
-            String asked = request.getPathInfo();
-            if (asked == null || !asked.equals(path) && !asked.equals(path + "/")) {
+            String requestPath = request.getPathInfo();
+            if (requestPath == null || !requestPath.equals(path) && !requestPath.equals(path + "/")) {
                 return false;
             }
             chain.doFilter(request, response);

@@ -29,18 +29,18 @@ public record StepTexts(StepSpec spec, Language language) {
     /** Returns a parameter's help text, including its default. */
     public String help(Parameter<?> parameter) {
         Message help = message(parameter, "help", parameter.help());
-        if (parameter.isRequired() || !parameter.otherwise().isEmpty()) {
+        if (parameter.isRequired() || !parameter.defaultDescription().isEmpty()) {
             help = new Message(
                     parameter.isRequired() ? "step.required" : "step.optional",
-                    List.of(help, message(parameter, "default", parameter.otherwise())),
+                    List.of(help, message(parameter, "default", parameter.defaultDescription())),
                     parameter.helpWithDefault());
         }
         return withLabels(language.of(help));
     }
 
     /** Describes a parameter's default. */
-    public String otherwise(Parameter<?> parameter) {
-        return withLabels(language.of(message(parameter, "default", parameter.otherwise())));
+    public String defaultText(Parameter<?> parameter) {
+        return withLabels(language.of(message(parameter, "default", parameter.defaultDescription())));
     }
 
     /**

@@ -22,17 +22,17 @@ final class BlockingWait {
     /**
      * Waits on the calling thread.
      *
-     * @param by called on an interrupt to identify the user who caused it
+     * @param interrupter called on an interrupt to identify the user who caused it
      * @param abort stops the release on behalf of that user
      * @throws InterruptedException if the wait is interrupted twice
      */
-    StepOutcome outcome(Supplier<String> by, Consumer<String> abort) throws InterruptedException {
+    StepOutcome outcome(Supplier<String> interrupter, Consumer<String> abort) throws InterruptedException {
         try {
-            return got();
+            return await();
         } catch (InterruptedException e) {
             interrupted = true;
-            abort.accept(by.get());
-            return got();
+            abort.accept(interrupter.get());
+            return await();
         }
     }
 
@@ -40,7 +40,7 @@ final class BlockingWait {
         return interrupted;
     }
 
-    private StepOutcome got() throws InterruptedException {
+    private StepOutcome await() throws InterruptedException {
         try {
             return end.get();
         } catch (ExecutionException e) {

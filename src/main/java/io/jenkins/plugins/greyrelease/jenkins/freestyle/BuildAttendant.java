@@ -69,7 +69,7 @@ final class BuildAttendant implements RunCallbacks {
 
     @Override
     public CompletableFuture<Layers> layers(LayerOrder order) {
-        return WorkspaceLayers.begin(workspace, order, "build", "the build has none", this::log);
+        return WorkspaceLayers.makeAsync(workspace, order, "build", "the build has none", this::log);
     }
 
     @Override

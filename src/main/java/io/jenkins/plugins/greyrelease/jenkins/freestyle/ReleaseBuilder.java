@@ -31,15 +31,15 @@ public abstract class ReleaseBuilder extends StepBuilder {
     static boolean release(AbstractBuild<?, ?> build, BuildListener listener, StepSpec spec, Map<String, Object> given)
             throws InterruptedException, IOException {
         BuildAttendant callbacks = new BuildAttendant(listener.getLogger(), build);
-        ManagedRelease begun;
+        ManagedRelease managed;
         try {
-            begun = ReleaseManager.get()
-                    .attend(null, build, spec, JobDefaults.under(build.getParent(), spec, given), callbacks);
+            managed = ReleaseManager.get()
+                    .startOrAttach(null, build, spec, JobDefaults.under(build.getParent(), spec, given), callbacks);
         } catch (BadArgumentsException e) {
             throw new AbortException(e.getMessage());
         }
         BlockingWait waiting = new BlockingWait(callbacks.end());
-        StepOutcome outcome = waiting.outcome(BuildEnd::interrupter, by -> begun.command(Command.ABORT, by));
+        StepOutcome outcome = waiting.outcome(BuildEnd::interrupter, by -> managed.command(Command.ABORT, by));
         return BuildEnd.of(outcome, waiting.wasInterrupted(), build, listener);
     }
 }

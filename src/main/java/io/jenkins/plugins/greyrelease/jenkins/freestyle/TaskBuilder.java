@@ -30,18 +30,18 @@ public abstract class TaskBuilder extends StepBuilder {
         Map<String, Object> given = JobDefaults.under(
                 build.getParent(), spec, Expansion.of(greyStep().arguments(), build.getEnvironment(listener)::expand));
         Optional<Map<String, Object>> release;
-        TaskRunner work;
+        TaskRunner runner;
         try {
             release = StepCatalog.task(spec, given).flatMap(StepTask::canaryBatch);
-            work = StepTasks.of(build, spec, given, new BuildAttendant(listener.getLogger(), build));
+            runner = StepTasks.of(build, spec, given, new BuildAttendant(listener.getLogger(), build));
         } catch (BadArgumentsException e) {
             throw new AbortException(e.getMessage());
         }
         if (release.isPresent()) {
             return ReleaseBuilder.release(build, listener, StepCatalog.CANARY_BATCH, release.get());
         }
-        BlockingWait waiting = new BlockingWait(work.start());
-        StepOutcome outcome = waiting.outcome(BuildEnd::interrupter, work::stop);
+        BlockingWait waiting = new BlockingWait(runner.start());
+        StepOutcome outcome = waiting.outcome(BuildEnd::interrupter, runner::stop);
         return BuildEnd.of(outcome, waiting.wasInterrupted(), build, listener);
     }
 }

@@ -38,7 +38,7 @@ public class SonarWebhook extends SignedWebhook {
         String signature =
                 Optional.ofNullable(request.getHeader(GateWebhooks.SIGNATURE)).orElse("");
         GateWebhooks.Receipt receipt = GreyReleaseConfiguration.get().delivered(signature, body.get());
-        answer(response, receipt.status(), receipt.words() + "\n");
+        respond(response, receipt.status(), receipt.describe() + "\n");
     }
 
     /** Exempts the endpoint from CSRF protection, because SonarQube sends no crumb. */

@@ -26,8 +26,8 @@ public class BaseImagesPage implements RootAction, StaplerProxy {
     /** Hides the link if there is nothing to show or the user lacks the permission. */
     @Override
     public String getIconFileName() {
-        boolean may = Jenkins.get().hasPermission(Jenkins.SYSTEM_READ);
-        return may && !GreyReleaseConfiguration.get().getRegistries().isEmpty()
+        boolean permitted = Jenkins.get().hasPermission(Jenkins.SYSTEM_READ);
+        return permitted && !GreyReleaseConfiguration.get().getRegistries().isEmpty()
                 ? "symbol-grey-release plugin-grey-release"
                 : null;
     }
@@ -50,13 +50,13 @@ public class BaseImagesPage implements RootAction, StaplerProxy {
     }
 
     public String markup() {
-        return BasesMarkup.page(surveys().look(), PageReader.current());
+        return BasesMarkup.page(surveys().read(), PageReader.current());
     }
 
     /** Serves the page's state as JSON. With {@code html=true}, includes the rendered content. */
     public void doState(StaplerRequest2 request, StaplerResponse2 response) throws IOException {
         boolean html = Boolean.parseBoolean(request.getParameter("html"));
-        ReleasesPage.state(request, response, BasesMarkup.json(surveys().look(), html ? PageReader.current() : null));
+        ReleasesPage.state(request, response, BasesMarkup.json(surveys().read(), html ? PageReader.current() : null));
     }
 
     private synchronized Surveys<BaseReport> surveys() {
@@ -66,7 +66,7 @@ public class BaseImagesPage implements RootAction, StaplerProxy {
             surveys = new Surveys<>(
                     () -> BaseSurvey.of(configuration.fleet(), configuration.registries(), scheduler),
                     scheduler,
-                    BasesMarkup.FRESH);
+                    BasesMarkup.CACHE_TTL);
         }
         return surveys;
     }

@@ -29,14 +29,14 @@ import java.util.Map;
 /** Renders apps and their base images: a summary, then one row per app, with outdated base images first. */
 final class BasesMarkup {
     /** How long a survey result is cached. */
-    static final Duration FRESH = Duration.ofMinutes(5);
+    static final Duration CACHE_TTL = Duration.ofMinutes(5);
 
     private BasesMarkup() {}
 
     /** Renders the whole page, including the frame that remains when the content is refreshed. */
-    static String page(Surveys.Look<BaseReport> look, PageReader reader) {
-        return reader.page(() ->
-                PageBody.frame("state?html=true", look.running(), content(look)).render());
+    static String page(Surveys.Look<BaseReport> snapshot, PageReader reader) {
+        return reader.page(() -> PageBody.frame("state?html=true", snapshot.running(), content(snapshot))
+                .render());
     }
 
     /**
@@ -44,60 +44,60 @@ final class BasesMarkup {
      *
      * @param reader the locale in which to include the HTML, or null to omit it
      */
-    static String json(Surveys.Look<BaseReport> look, PageReader reader) {
+    static String json(Surveys.Look<BaseReport> snapshot, PageReader reader) {
         Map<String, Object> all = new LinkedHashMap<>();
-        all.put("live", look.running());
-        look.at().ifPresent(at -> all.put("at", at.toString()));
-        all.put("problem", look.problem());
-        look.report().ifPresent(report -> {
+        all.put("live", snapshot.running());
+        snapshot.at().ifPresent(at -> all.put("at", at.toString()));
+        all.put("problem", snapshot.problem());
+        snapshot.report().ifPresent(report -> {
             all.put("summary", report.summary());
             all.put("apps", report.lines().stream().map(BasesMarkup::line).toList());
         });
         if (reader != null) {
-            all.put("html", reader.page(() -> content(look).render()));
+            all.put("html", reader.page(() -> content(snapshot).render()));
         }
         return PageBody.plain(all);
     }
 
     private static Map<String, Object> line(BaseReport.Line line) {
         ContainerImage use = line.first().use();
-        BaseStatus stand = line.first().stand();
-        Map<String, Object> one = new LinkedHashMap<>();
-        one.put("namespace", use.namespace());
-        one.put("app", use.app());
-        one.put("container", use.container());
-        one.put("image", use.image());
-        one.put("state", stand.state().name());
-        one.put("base", stand.base());
-        one.put("version", stand.version());
-        one.put("released", stand.newest());
-        stand.behind().ifPresent(count -> one.put("behind", count));
-        one.put("clusters", line.clusters());
-        return one;
+        BaseStatus status = line.first().stand();
+        Map<String, Object> entry = new LinkedHashMap<>();
+        entry.put("namespace", use.namespace());
+        entry.put("app", use.app());
+        entry.put("container", use.container());
+        entry.put("image", use.image());
+        entry.put("state", status.state().name());
+        entry.put("base", status.base());
+        entry.put("version", status.version());
+        entry.put("released", status.newest());
+        status.behind().ifPresent(count -> entry.put("behind", count));
+        entry.put("clusters", line.clusters());
+        return entry;
     }
 
-    private static ContainerTag<?> content(Surveys.Look<BaseReport> look) {
+    private static ContainerTag<?> content(Surveys.Look<BaseReport> snapshot) {
         return div().withId("grey-content")
                 .with(
-                        p(progress(look)).withClass("grey-muted"),
+                        p(progress(snapshot)).withClass("grey-muted"),
                         iff(
-                                !look.problem().isEmpty(),
-                                p(say("page.list-failed", "The list could not be made: {0}", look.problem()))))
-                .with(look.report().map(BasesMarkup::report).orElse(null));
+                                !snapshot.problem().isEmpty(),
+                                p(say("page.list-failed", "The list could not be made: {0}", snapshot.problem()))))
+                .with(snapshot.report().map(BasesMarkup::report).orElse(null));
     }
 
-    private static String progress(Surveys.Look<BaseReport> look) {
+    private static String progress(Surveys.Look<BaseReport> snapshot) {
         String running = say("page.clusters-and-registries-are-being", "Clusters and registries are being asked.");
-        return look.at()
+        return snapshot.at()
                 .map(at -> at.truncatedTo(ChronoUnit.SECONDS))
                 .map(at -> say("page.as-of", "As of {0}.", at) + " "
-                        + (look.running()
+                        + (snapshot.running()
                                 ? running
                                 : say(
                                         "page.reload-after",
                                         "Load the page after {0} minutes for a new list.",
-                                        FRESH.toMinutes())))
-                .orElse(look.running() ? running : "");
+                                        CACHE_TTL.toMinutes())))
+                .orElse(snapshot.running() ? running : "");
     }
 
     private static DomContent report(BaseReport report) {
@@ -132,13 +132,13 @@ final class BasesMarkup {
 
     private static ContainerTag<?> row(BaseReport.Line line) {
         ContainerImage use = line.first().use();
-        BaseStatus stand = line.first().stand();
+        BaseStatus status = line.first().stand();
         return tr().with(
                         td(use.namespace() + "/" + use.app() + ", " + use.container())
                                 .attr("role", "rowheader"),
-                        td(stand.base()),
-                        td(stand.words()),
-                        td(stand.newest()),
+                        td(status.base()),
+                        td(status.describe()),
+                        td(status.newest()),
                         td(code(use.image().replaceFirst("@.*", ""))),
                         td(String.join(", ", line.clusters())));
     }

@@ -37,16 +37,16 @@ import java.util.stream.Stream;
 /** Renders the clusters of a release: a table of all clusters, and charts for the most important ones. */
 final class ClusterMarkup {
     /** The number of charts to show unless the user requests all. */
-    static final int CHARTS = 12;
+    static final int DEFAULT_CHART_LIMIT = 12;
     /** With more batches than this, the progress is shown as text only. */
-    private static final int SQUARES = 10;
+    private static final int MAX_SQUARES = 10;
 
     private final ReleaseView view;
     private final boolean everything;
 
-    ClusterMarkup(ReleaseView view, boolean everything) {
+    ClusterMarkup(ReleaseView view, boolean allCharts) {
         this.view = view;
-        this.everything = everything;
+        this.everything = allCharts;
     }
 
     DomContent content() {
@@ -79,7 +79,7 @@ final class ClusterMarkup {
                         td(cluster.cluster()).attr("role", "rowheader").attr("translate", "no"),
                         td().withClass("grey-nowrap").with(batch(cluster)),
                         td().withClass("grey-nowrap").with(pods(cluster)),
-                        td(span(sign(cluster))
+                        td(span(symbol(cluster))
                                         .withClass("grey-sign " + tone(cluster))
                                         .attr("aria-hidden", "true"))
                                 .with(span(" " + cluster.message().shown())));
@@ -102,7 +102,7 @@ final class ClusterMarkup {
                         .attr("rx", "2")
                         .attr("class", i < cluster.batch() ? "begun" : "to-come")));
         return span(
-                iff(cluster.batches() <= SQUARES, squares),
+                iff(cluster.batches() <= MAX_SQUARES, squares),
                 span(" " + say("page.part-of", "{0} of {1}", cluster.batch(), cluster.batches())));
     }
 
@@ -132,16 +132,16 @@ final class ClusterMarkup {
                         + say(
                                 "page.pod-counts",
                                 "{0} new, {1} old, {2} wanted",
-                                side(cluster.newPods(), cluster.newReady()),
-                                side(cluster.oldPods(), cluster.oldReady()),
+                                podCount(cluster.newPods(), cluster.newReady()),
+                                podCount(cluster.oldPods(), cluster.oldReady()),
                                 cluster.desired())));
     }
 
-    private static String side(int pods, int ready) {
+    private static String podCount(int pods, int ready) {
         return pods == ready ? Integer.toString(pods) : say("page.part-of", "{0} of {1}", ready, pods);
     }
 
-    private static String sign(ClusterPicture cluster) {
+    private static String symbol(ClusterPicture cluster) {
         if (cluster.paused()) {
             return "‖";
         }
@@ -166,54 +166,53 @@ final class ClusterMarkup {
     }
 
     private List<DomContent> charts() {
-        List<ClusterPicture> counted = view.picture().clusters().stream()
-                .filter(cluster ->
-                        !view.recording().samplesOf(cluster.cluster()).isEmpty())
+        List<ClusterPicture> withSamples = view.picture().clusters().stream()
+                .filter(cluster -> !view.timeline().samplesOf(cluster.cluster()).isEmpty())
                 .toList();
-        if (counted.isEmpty()) {
+        if (withSamples.isEmpty()) {
             return List.of();
         }
-        Set<String> drawn = drawn(counted);
+        Set<String> drawn = clustersToChart(withSamples);
         Duration end = view.end();
-        TimeAxis axis = TimeAxis.of(end, moments().toList());
-        List<DomContent> charts = IntStream.range(0, counted.size())
-                .filter(i -> drawn.contains(counted.get(i).cluster()))
-                .mapToObj(i -> (DomContent) chart(axis, end, counted.get(i), i))
+        TimeAxis axis = TimeAxis.of(end, timestamps().toList());
+        List<DomContent> charts = IntStream.range(0, withSamples.size())
+                .filter(i -> drawn.contains(withSamples.get(i).cluster()))
+                .mapToObj(i -> (DomContent) chart(axis, end, withSamples.get(i), i))
                 .toList();
         List<DomContent> all = new ArrayList<>();
         all.add(Legend.keys());
         all.add(div().withClass("grey-charts").with(charts));
-        if (drawn.size() < counted.size()) {
-            String words =
-                    "Drawn are the " + drawn.size() + " of " + counted.size() + " clusters that matter most now. ";
-            all.add(p(span(words), a("Draw all").withHref("?charts=all")));
+        if (drawn.size() < withSamples.size()) {
+            String message =
+                    "Drawn are the " + drawn.size() + " of " + withSamples.size() + " clusters that matter most now. ";
+            all.add(p(span(message), a("Draw all").withHref("?charts=all")));
         }
         return all;
     }
 
     /** Selects the clusters to chart: first those with problems, then those in progress, each in release order. */
-    private Set<String> drawn(List<ClusterPicture> counted) {
+    private Set<String> clustersToChart(List<ClusterPicture> withSamples) {
         Set<String> drawn = new TreeSet<>();
-        counted.stream()
+        withSamples.stream()
                 .sorted(Comparator.comparingInt(ReleaseView::rank))
-                .limit(everything ? counted.size() : CHARTS)
+                .limit(everything ? withSamples.size() : DEFAULT_CHART_LIMIT)
                 .forEach(cluster -> drawn.add(cluster.cluster()));
         return drawn;
     }
 
-    private Stream<Duration> moments() {
+    private Stream<Duration> timestamps() {
         return Stream.concat(
-                view.recording().samples().values().stream()
+                view.timeline().samples().values().stream()
                         .flatMap(List::stream)
                         .map(PodSample::at),
-                view.recording().marks().stream().map(Mark::at));
+                view.timeline().marks().stream().map(Mark::at));
     }
 
     private ContainerTag<?> chart(TimeAxis axis, Duration end, ClusterPicture cluster, int index) {
-        List<Mark> marks = view.recording().marks().stream()
+        List<Mark> marks = view.timeline().marks().stream()
                 .filter(mark -> mark.concerns(cluster.cluster()))
                 .toList();
-        return new Chart(axis, end, view.recording().samplesOf(cluster.cluster()), marks)
+        return new Chart(axis, end, view.timeline().samplesOf(cluster.cluster()), marks)
                 .figure(
                         "grey-" + view.id() + "-" + index,
                         say("page.app-in", "{0} in {1}", view.app(), cluster.cluster()));

@@ -15,18 +15,18 @@ import java.util.concurrent.TimeoutException;
 record CommandReply(int status, String message) {
 
     /** Waits for the command's result, with a timeout. */
-    static CommandReply of(CompletableFuture<String> answer, Duration patience) throws InterruptedException {
+    static CommandReply of(CompletableFuture<String> answer, Duration timeout) throws InterruptedException {
         try {
-            return new CommandReply(200, answer.get(patience.toMillis(), TimeUnit.MILLISECONDS));
+            return new CommandReply(200, answer.get(timeout.toMillis(), TimeUnit.MILLISECONDS));
         } catch (TimeoutException e) {
             return new CommandReply(
                     202, "It was asked for; a cluster takes long to answer. The page shows what comes of it.");
         } catch (ExecutionException e) {
-            return new CommandReply(409, Causes.words(e));
+            return new CommandReply(409, Causes.describe(e));
         }
     }
 
-    boolean good() {
+    boolean isSuccessful() {
         return status < 300;
     }
 }

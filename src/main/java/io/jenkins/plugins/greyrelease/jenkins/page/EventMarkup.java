@@ -31,7 +31,7 @@ final class EventMarkup {
     private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
 
     /** Older events are collapsed. */
-    private static final int MOST = 50;
+    private static final int MAX_EXPANDED_EVENTS = 50;
 
     private final ReleaseView view;
     private final ZoneId zone;
@@ -42,9 +42,9 @@ final class EventMarkup {
     }
 
     DomContent content() {
-        List<Mark> marks = new ArrayList<>(view.recording().marks());
+        List<Mark> marks = new ArrayList<>(view.timeline().marks());
         Collections.reverse(marks);
-        int newest = Math.min(MOST, marks.size());
+        int newest = Math.min(MAX_EXPANDED_EVENTS, marks.size());
         return iff(
                 !marks.isEmpty(),
                 details()
@@ -86,7 +86,7 @@ final class EventMarkup {
     }
 
     private ContainerTag<?> row(Mark mark) {
-        Instant at = view.recording().start().plus(mark.at());
+        Instant at = view.timeline().start().plus(mark.at());
         return tr().with(
                         td(time(CLOCK.withZone(zone).format(at)).attr("datetime", at.toString()))
                                 .attr("role", "rowheader"),

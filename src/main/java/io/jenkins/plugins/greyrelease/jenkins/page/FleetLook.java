@@ -35,7 +35,7 @@ record FleetLook(
         return FleetVersions.of(fleet).thenCombine(ReleaseHistory.of(fleet, Optional.empty()), (versions, history) -> {
             Map<String, String> errors = new TreeMap<>(versions.errors());
             errors.putAll(history.errors());
-            return new FleetLook(versions.apps(), reversed(history.releases()), reversed(history.deeds()), errors);
+            return new FleetLook(versions.apps(), reversed(history.releases()), reversed(history.actions()), errors);
         });
     }
 
@@ -48,26 +48,26 @@ record FleetLook(
     /**
      * Filters the snapshot.
      *
-     * @param places the clusters to keep, by app
+     * @param clustersByApp the clusters to keep, by app
      */
-    FleetLook only(Map<AppKey, Set<String>> places) {
-        Set<String> all = places.values().stream().flatMap(Set::stream).collect(Collectors.toSet());
-        Map<String, String> silent = new TreeMap<>(errors);
-        silent.keySet().retainAll(all);
+    FleetLook only(Map<AppKey, Set<String>> clustersByApp) {
+        Set<String> all = clustersByApp.values().stream().flatMap(Set::stream).collect(Collectors.toSet());
+        Map<String, String> unreachable = new TreeMap<>(errors);
+        unreachable.keySet().retainAll(all);
         return new FleetLook(
                 versions.stream()
-                        .map(app -> only(app, places.getOrDefault(app.key(), Set.of())))
+                        .map(app -> only(app, clustersByApp.getOrDefault(app.key(), Set.of())))
                         .filter(app -> !app.versions().isEmpty())
                         .toList(),
                 releases.stream()
-                        .map(each -> only(each, places.getOrDefault(each.key(), Set.of())))
+                        .map(each -> only(each, clustersByApp.getOrDefault(each.key(), Set.of())))
                         .filter(each -> !each.clusters().isEmpty())
                         .toList(),
                 deeds.stream()
                         .filter(each ->
-                                places.getOrDefault(each.key(), Set.of()).contains(each.cluster()))
+                                clustersByApp.getOrDefault(each.key(), Set.of()).contains(each.cluster()))
                         .toList(),
-                silent);
+                unreachable);
     }
 
     private static AppVersions only(AppVersions app, Set<String> clusters) {
@@ -75,12 +75,12 @@ record FleetLook(
                 app.key(),
                 app.versions().stream()
                         .map(each -> new Version(
-                                each.images(), kept(each.clusters(), clusters), kept(each.releasing(), clusters)))
+                                each.images(), retain(each.clusters(), clusters), retain(each.releasing(), clusters)))
                         .filter(each -> !each.clusters().isEmpty())
                         .toList());
     }
 
-    private static List<String> kept(List<String> names, Set<String> clusters) {
+    private static List<String> retain(List<String> names, Set<String> clusters) {
         return names.stream().filter(clusters::contains).toList();
     }
 
@@ -92,9 +92,9 @@ record FleetLook(
                 release.key(),
                 release.begun(),
                 release.by(),
-                release.what(),
+                release.beginning(),
                 stages,
-                release.deeds(),
+                release.actions(),
                 release.end());
     }
 }

@@ -33,7 +33,7 @@ import java.util.TreeMap;
 /** Renders the running versions, past releases and other actions on apps, as read from the clusters. */
 final class FleetMarkup {
     /** Older entries are available from {@code grey history}. */
-    private static final int MOST = 200;
+    private static final int MAX_ROWS = 200;
 
     private final PageReader reader;
 
@@ -71,7 +71,7 @@ final class FleetMarkup {
 
     private List<DomContent> report(FleetLook look) {
         List<PastRelease> newest =
-                look.releases().subList(0, Math.min(MOST, look.releases().size()));
+                look.releases().subList(0, Math.min(MAX_ROWS, look.releases().size()));
         return List.of(
                 div(each(look.errors().entrySet(), error -> p(say(
                                 "page.cluster-missing", "{0} is missing: {1}", error.getKey(), error.getValue()))
@@ -83,7 +83,7 @@ final class FleetMarkup {
                                 p(say("page.the-clusters-have-no-such", "The clusters have no such app."))),
                         iff(
                                 !look.versions().isEmpty(),
-                                scrolled(
+                                scrollableTable(
                                         say("page.which-version-runs-in-which", "Which version runs in which cluster"),
                                         List.of(
                                                 say("page.app", "App"),
@@ -100,7 +100,7 @@ final class FleetMarkup {
                                 p(say("page.the-clusters-keep-no-release", "The clusters keep no release."))),
                         iff(
                                 !newest.isEmpty(),
-                                scrolled(
+                                scrollableTable(
                                         say("page.releases-the-newest-first", "Releases, the newest first"),
                                         List.of(
                                                 say("page.time", "Time"),
@@ -111,13 +111,13 @@ final class FleetMarkup {
                                         newest.stream()
                                                 .<ContainerTag<?>>map(this::release)
                                                 .toList()))),
-                look.deeds().isEmpty() ? div() : deeds(look.deeds()));
+                look.deeds().isEmpty() ? div() : actionsSection(look.deeds()));
     }
 
-    private ContainerTag<?> deeds(List<AppDeed> deeds) {
+    private ContainerTag<?> actionsSection(List<AppDeed> deeds) {
         return section(
                 h2(say("page.outside-of-releases", "Outside of releases")),
-                scrolled(
+                scrollableTable(
                         say("page.what-else-was-done-to", "What else was done to apps, the newest first"),
                         List.of(
                                 say("page.time", "Time"),
@@ -125,20 +125,20 @@ final class FleetMarkup {
                                 say("page.cluster", "Cluster"),
                                 say("page.what", "What")),
                         deeds.stream()
-                                .limit(MOST)
-                                .<ContainerTag<?>>map(this::deed)
+                                .limit(MAX_ROWS)
+                                .<ContainerTag<?>>map(this::actionRow)
                                 .toList()));
     }
 
-    private ContainerTag<?> deed(AppDeed done) {
+    private ContainerTag<?> actionRow(AppDeed done) {
         return tr(
-                began(done.deed().at(), done.deed().by()),
-                td(done.key().words()).attr("role", "rowheader").attr("translate", "no"),
+                startCell(done.deed().at(), done.deed().by()),
+                td(done.key().describe()).attr("role", "rowheader").attr("translate", "no"),
                 td(done.cluster()).attr("translate", "no"),
                 td(done.deed().message().shown()));
     }
 
-    private static ContainerTag<?> scrolled(String title, List<String> columns, List<ContainerTag<?>> rows) {
+    private static ContainerTag<?> scrollableTable(String title, List<String> columns, List<ContainerTag<?>> rows) {
         return div().withClass("grey-scroll grey-whole")
                 .attr("tabindex", "0")
                 .attr("role", "region")
@@ -152,7 +152,7 @@ final class FleetMarkup {
 
     private static ContainerTag<?> version(AppVersions app, Version version) {
         return tr(
-                td(app.key().words()).attr("role", "rowheader").attr("translate", "no"),
+                td(app.key().describe()).attr("role", "rowheader").attr("translate", "no"),
                 td(code(String.join(", ", version.images())))
                         .with(iff(
                                 app.drifts(),
@@ -170,9 +170,9 @@ final class FleetMarkup {
 
     private ContainerTag<?> release(PastRelease release) {
         return tr(
-                began(release.begun(), release.by()),
-                td(release.key().words()).attr("role", "rowheader").attr("translate", "no"),
-                td(release.what()
+                startCell(release.begun(), release.by()),
+                td(release.key().describe()).attr("role", "rowheader").attr("translate", "no"),
+                td(release.beginning()
                         .map(what -> (DomContent) span(code(String.join(", ", what.to())))
                                 .with(iff(
                                         !what.config().isEmpty(),
@@ -186,12 +186,12 @@ final class FleetMarkup {
                 td(release.end()
                                 .map(FleetMarkup::end)
                                 .orElse(say("page.under-way-or-not-known", "under way, or not known")))
-                        .with(release.deeds().stream()
+                        .with(release.actions().stream()
                                 .map(deed -> div(deed.message().shown()).withClass("grey-muted"))));
     }
 
     /** Renders the start time and the initiator, as a link if the initiator was a run. */
-    private ContainerTag<?> began(Instant at, String by) {
+    private ContainerTag<?> startCell(Instant at, String by) {
 
         return td(
                 div(reader.moment(at)).withClass("grey-nowrap"),
@@ -209,12 +209,12 @@ final class FleetMarkup {
                 .forEach((cluster, stage) -> names.merge(stage, cluster, (all, next) -> all + ", " + next));
         return names.entrySet().stream()
                 .<ContainerTag<?>>map(each -> div(
-                        span(say("page.stage", "{0}:", words(each.getKey())) + " "),
+                        span(say("page.stage", "{0}:", describe(each.getKey())) + " "),
                         span(each.getValue()).attr("translate", "no")))
                 .toList();
     }
 
-    private static String words(Stage stage) {
+    private static String describe(Stage stage) {
         return switch (stage) {
             case TO_COME -> say("page.not-begun", "not begun");
             case UNDER_WAY -> say("page.under-way", "under way");

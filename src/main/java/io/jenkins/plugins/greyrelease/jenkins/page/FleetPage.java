@@ -19,7 +19,7 @@ import org.kohsuke.stapler.StaplerResponse2;
 /** The "Versions and history" page for the whole fleet. It queries the clusters when a user opens it. */
 @Extension
 public class FleetPage implements RootAction, StaplerProxy {
-    private static final Duration FRESH = Duration.ofSeconds(30);
+    private static final Duration CACHE_TTL = Duration.ofSeconds(30);
 
     private Surveys<FleetLook> surveys;
 
@@ -30,8 +30,8 @@ public class FleetPage implements RootAction, StaplerProxy {
     /** Hides the link if there is nothing to show or the user lacks the permission. */
     @Override
     public String getIconFileName() {
-        boolean may = Jenkins.get().hasPermission(Jenkins.SYSTEM_READ);
-        return may && !GreyReleaseConfiguration.get().getClusters().isEmpty()
+        boolean permitted = Jenkins.get().hasPermission(Jenkins.SYSTEM_READ);
+        return permitted && !GreyReleaseConfiguration.get().getClusters().isEmpty()
                 ? "symbol-grey-release plugin-grey-release"
                 : null;
     }
@@ -54,30 +54,30 @@ public class FleetPage implements RootAction, StaplerProxy {
     }
 
     public String markup() {
-        return new FleetMarkup(PageReader.current()).page(look());
+        return new FleetMarkup(PageReader.current()).page(read());
     }
 
     /** Serves the content to the page's script. */
     public void doState(StaplerRequest2 request, StaplerResponse2 response) throws IOException {
-        state(request, response, look());
+        state(request, response, read());
     }
 
-    static void state(StaplerRequest2 request, StaplerResponse2 response, Surveys.Look<FleetLook> look)
+    static void state(StaplerRequest2 request, StaplerResponse2 response, Surveys.Look<FleetLook> snapshot)
             throws IOException {
         Map<String, Object> state = new LinkedHashMap<>();
-        state.put("live", look.running());
-        state.put("html", new FleetMarkup(PageReader.current()).html(look));
+        state.put("live", snapshot.running());
+        state.put("html", new FleetMarkup(PageReader.current()).html(snapshot));
         ReleasesPage.state(request, response, PageBody.plain(state));
     }
 
     /** Returns the cached result, and starts a refresh if it has expired. */
-    synchronized Surveys.Look<FleetLook> look() {
+    synchronized Surveys.Look<FleetLook> read() {
         if (surveys == null) {
             surveys = new Surveys<>(
                     () -> FleetLook.of(GreyReleaseConfiguration.get().fleet()),
                     ReleaseManager.get().scheduler(),
-                    FRESH);
+                    CACHE_TTL);
         }
-        return surveys.look();
+        return surveys.read();
     }
 }

@@ -46,7 +46,7 @@ final class GlanceMarkup {
                                                         .with(code(release.picture()
                                                                 .image()))),
                                         span(" " + progress(release.picture().clusters()))),
-                        p().with(each(open, GlanceMarkup::waits)));
+                        p().with(each(open, GlanceMarkup::pendingApproval)));
     }
 
     private static String progress(List<ClusterPicture> clusters) {
@@ -56,17 +56,17 @@ final class GlanceMarkup {
                 : say("page.clusters-done", "{0} of {1} clusters run the new version", done, clusters.size());
     }
 
-    private static ContainerTag<?> waits(Approval approval) {
+    private static ContainerTag<?> pendingApproval(Approval approval) {
         String votes = approval.outcome() instanceof ApprovalOutcome.Open now
                 ? say("page.part-of", "{0} of {1}", now.yes(), now.quorum())
                 : "";
-        List<String> who = approval.rules().approvers();
+        List<String> approvers = approval.rules().approvers();
         return div().with(
                         span(
-                                who.isEmpty()
+                                approvers.isEmpty()
                                         ? say("page.waits-for-an-approval", "waits for an approval")
                                         : say("page.waits-for-the-approval-of", "waits for the approval of") + " "),
-                        span(String.join(", ", who)).attr("translate", "no"),
+                        span(String.join(", ", approvers)).attr("translate", "no"),
                         span(" (" + votes + "): "),
                         span(approval.message()).attr("translate", "no"));
     }

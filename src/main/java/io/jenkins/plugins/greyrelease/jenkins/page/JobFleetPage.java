@@ -55,20 +55,21 @@ public class JobFleetPage implements Action, StaplerProxy {
     }
 
     public String markup() {
-        return new FleetMarkup(PageReader.current()).page(look());
+        return new FleetMarkup(PageReader.current()).page(read());
     }
 
     /** Serves the content to the page's script. */
     public void doState(StaplerRequest2 request, StaplerResponse2 response) throws IOException {
-        FleetPage.state(request, response, look());
+        FleetPage.state(request, response, read());
     }
 
-    private Surveys.Look<FleetLook> look() {
-        Map<AppKey, Set<String>> places = JobLedger.read(job.getRootDir()).places().stream()
+    private Surveys.Look<FleetLook> read() {
+        Map<AppKey, Set<String>> clustersByApp = JobLedger.read(job.getRootDir()).places().stream()
                 .collect(Collectors.groupingBy(
                         place -> new AppKey(place.namespace(), place.app()),
                         Collectors.mapping(VersionsInService.Place::cluster, Collectors.toSet())));
-        Surveys.Look<FleetLook> all = FleetPage.get().look();
-        return new Surveys.Look<>(all.report().map(look -> look.only(places)), all.at(), all.problem(), all.running());
+        Surveys.Look<FleetLook> all = FleetPage.get().read();
+        return new Surveys.Look<>(
+                all.report().map(look -> look.only(clustersByApp)), all.at(), all.problem(), all.running());
     }
 }

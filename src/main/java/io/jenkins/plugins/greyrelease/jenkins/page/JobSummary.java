@@ -40,7 +40,7 @@ public class JobSummary implements Action {
     }
 
     /** The job's releases that have not ended. */
-    static List<ManagedRelease> underWay(Job<?, ?> job) {
+    static List<ManagedRelease> inProgress(Job<?, ?> job) {
         return ReleaseManager.get().all().stream()
                 .filter(each ->
                         each.outcome().isEmpty() && RunNames.job(each.runId()).equals(job.getFullName()))
@@ -54,7 +54,7 @@ public class JobSummary implements Action {
         }
         PageReader reader = PageReader.current();
         return reader.page(() -> div().withClass("grey-page")
-                        .with(each(underWay(job), JobSummary::glance))
+                        .with(each(inProgress(job), JobSummary::glance))
                         .render())
                 + VersionsMarkup.of(JobLedger.read(job.getRootDir()), job.getFullName(), reader);
     }

@@ -29,7 +29,7 @@ public class JobSummaryFactory extends TransientActionFactory<Job> {
     @Override
     public Collection<? extends Action> createFor(Job target) {
         Job<?, ?> job = target;
-        return JobLedger.has(job.getRootDir()) || !JobSummary.underWay(job).isEmpty()
+        return JobLedger.has(job.getRootDir()) || !JobSummary.inProgress(job).isEmpty()
                 ? List.of(new JobSummary(job))
                 : List.of();
     }

@@ -35,7 +35,11 @@ import java.util.TreeMap;
  * @param none the text to show if there is no release
  */
 record PageBody(
-        List<ReleaseView> releases, List<PageLink> questions, List<PageLink> elsewhere, boolean mayCome, Message none) {
+        List<ReleaseView> releases,
+        List<PageLink> questions,
+        List<PageLink> elsewhere,
+        boolean moreExpected,
+        Message emptyText) {
 
     PageBody {
         releases = List.copyOf(releases);
@@ -45,13 +49,13 @@ record PageBody(
 
     /** Whether the content may still change. */
     boolean live() {
-        return mayCome || releases.stream().anyMatch(ReleaseView::live);
+        return moreExpected || releases.stream().anyMatch(ReleaseView::live);
     }
 
     /** Renders the whole page, including the frame that remains when the content is refreshed. */
     String page(Viewer viewer) {
         return viewer.reader().page(() -> frame(
-                        "state?html=true" + (viewer.everything() ? "&charts=all" : ""), live(), content(viewer))
+                        "state?html=true" + (viewer.allCharts() ? "&charts=all" : ""), live(), content(viewer))
                 .render());
     }
 
@@ -114,7 +118,7 @@ record PageBody(
                                         "grey-questions",
                                         say("page.waiting-for-an-answer", "Waiting for an answer"),
                                         questions)),
-                        iff(releases.isEmpty(), p(none.shown()).withClass("grey-muted")))
+                        iff(releases.isEmpty(), p(emptyText.shown()).withClass("grey-muted")))
                 .with(each(releases, release -> ReleaseMarkup.of(release, viewer)))
                 .with(iff(
                         !elsewhere.isEmpty(),
@@ -124,11 +128,11 @@ record PageBody(
                                 elsewhere)));
     }
 
-    private static ContainerTag<?> list(String id, String title, List<PageLink> pointers) {
+    private static ContainerTag<?> list(String id, String title, List<PageLink> links) {
         return section()
                 .withClass(id)
                 .attr("aria-labelledby", id + "-title")
-                .with(h2(title).withId(id + "-title"), ul().with(each(pointers, each -> li().with(
+                .with(h2(title).withId(id + "-title"), ul().with(each(links, each -> li().with(
                                 span(each.words() + " "), a(each.label()).withHref(each.link())))));
     }
 
@@ -165,10 +169,10 @@ record PageBody(
         release.put("namespace", view.picture().namespace());
         release.put("image", view.picture().image());
         release.put("step", view.step());
-        release.put("begun", view.begun().toString());
+        release.put("begun", view.startedAt().toString());
         release.put("course", view.course());
         release.put("title", view.title());
-        release.put("state", view.words().text());
+        release.put("state", view.describe().text());
         JsonNode clusters = ManifestJson.MAPPER.valueToTree(view.picture().clusters());
         // message codes are not part of the REST API
         clusters.forEach(each -> ((ObjectNode) each).remove("message"));

@@ -54,14 +54,14 @@ final class ReleaseMarkup {
                         state(),
                         controls(),
                         facts(),
-                        new ClusterMarkup(view, viewer.everything()).content(),
+                        new ClusterMarkup(view, viewer.allCharts()).content(),
                         new EventMarkup(view, viewer.reader().zone()).content());
     }
 
     private String headline() {
-        return view.words().isEmpty()
+        return view.describe().isEmpty()
                 ? say("page.headline-short", "{0}: {1}", view.app(), view.title())
-                : say("page.headline", "{0}: {1}. {2}", view.app(), view.title(), view.words());
+                : say("page.headline", "{0}: {1}. {2}", view.app(), view.title(), view.describe());
     }
 
     private ContainerTag<?> state() {
@@ -69,12 +69,12 @@ final class ReleaseMarkup {
                 .with(
                         TagCreator.strong(view.title()),
                         iff(
-                                !view.words().isEmpty(),
-                                span(" " + view.words().shown()).withClass("grey-words")));
+                                !view.describe().isEmpty(),
+                                span(" " + view.describe().shown()).withClass("grey-words")));
     }
 
     private DomContent controls() {
-        List<ReleaseControl> controls = viewer.steerable().contains(view.id()) ? ReleaseControl.of(view) : List.of();
+        List<ReleaseControl> controls = viewer.controllable().contains(view.id()) ? ReleaseControl.of(view) : List.of();
         return iff(
                 !controls.isEmpty(),
                 form().withClass("grey-controls")
@@ -119,12 +119,12 @@ final class ReleaseMarkup {
                                 code(view.picture().namespace())),
                         fact(say("page.step", "Step"), code(view.step())),
                         iff(view.run() != null, fact(say("page.run", "Run"), run())),
-                        fact(say("page.began", "Began"), viewer.reader().moment(view.begun())),
+                        fact(say("page.began", "Began"), viewer.reader().moment(view.startedAt())),
                         iff(
-                                !view.live() && !view.recording().length().isZero(),
+                                !view.live() && !view.timeline().length().isZero(),
                                 fact(
                                         say("page.took", "Took"),
-                                        span(Durations.words(view.recording().length())))));
+                                        span(Durations.describe(view.timeline().length())))));
     }
 
     private DomContent run() {

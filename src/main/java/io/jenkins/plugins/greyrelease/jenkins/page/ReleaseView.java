@@ -33,14 +33,14 @@ record ReleaseView(
         String id,
         String step,
         PageLink run,
-        Instant begun,
+        Instant startedAt,
         ReleaseStatus picture,
-        ReleaseTimeline recording,
+        ReleaseTimeline timeline,
         Duration now,
         List<String> checksLeft,
         Optional<StepOutcome> outcome) {
     /** The maximum number of clusters listed in a release's name. */
-    private static final int SHOWN = 5;
+    private static final int MAX_NAMED_CLUSTERS = 5;
 
     ReleaseView {
         checksLeft = List.copyOf(checksLeft);
@@ -63,14 +63,14 @@ record ReleaseView(
 
     /** Formats the app and its clusters, truncating a long list. */
     static String name(String app, List<String> clusters) {
-        int more = clusters.size() - SHOWN;
+        int more = clusters.size() - MAX_NAMED_CLUSTERS;
         return clusters.isEmpty()
                 ? app
                 : say(
                                 "page.app-in",
                                 "{0} in {1}",
                                 app,
-                                clusters.stream().limit(SHOWN).collect(Collectors.joining(", ")))
+                                clusters.stream().limit(MAX_NAMED_CLUSTERS).collect(Collectors.joining(", ")))
                         + (more > 0 ? " " + say("page.more-clusters", "and {0} more", more) : "");
     }
 
@@ -112,7 +112,7 @@ record ReleaseView(
     }
 
     /** Describes the state in full sentences. Empty if the title is sufficient. */
-    Message words() {
+    Message describe() {
         return outcome.map(StepOutcome::reason).orElse(picture.message());
     }
 
@@ -140,7 +140,7 @@ record ReleaseView(
      */
     Duration end() {
         if (!live()) {
-            return recording.length().plusSeconds(1);
+            return timeline.length().plusSeconds(1);
         }
         long millis = Math.max(1, now.toMillis());
         long step = 5_000;

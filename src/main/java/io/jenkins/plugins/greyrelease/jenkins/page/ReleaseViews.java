@@ -18,19 +18,19 @@ final class ReleaseViews {
      * @param run a link to the run that started the release; null on the run's own page
      */
     static ReleaseView of(ManagedRelease managed, PageLink run) {
-        ReleaseTimeline recording = managed.history().recording();
+        ReleaseTimeline timeline = managed.history().recording();
         Optional<Release> release = managed.release();
-        ReleaseStatus picture = release.map(Release::picture)
-                .or(() -> recording.last().filter(seen -> managed.outcome().isPresent()))
-                .map(recording::complete)
-                .orElseGet(() -> recording.complete(waiting(managed)));
+        ReleaseStatus status = release.map(Release::picture)
+                .or(() -> timeline.last().filter(seen -> managed.outcome().isPresent()))
+                .map(timeline::complete)
+                .orElseGet(() -> timeline.complete(waiting(managed)));
         return new ReleaseView(
                 managed.id(),
                 managed.step(),
                 run,
-                managed.begun(),
-                picture,
-                recording,
+                managed.startedAt(),
+                status,
+                timeline,
                 managed.history().now(),
                 checksLeft(managed),
                 managed.outcome());

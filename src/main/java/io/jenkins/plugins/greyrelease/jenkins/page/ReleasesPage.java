@@ -24,7 +24,7 @@ import org.kohsuke.stapler.verb.POST;
 
 /** A page that shows releases, refreshes itself and accepts commands. */
 public abstract class ReleasesPage implements StaplerProxy {
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(10);
 
     /** The releases that the current user may see on the page. */
     abstract List<ManagedRelease> managedReleases();
@@ -99,36 +99,36 @@ public abstract class ReleasesPage implements StaplerProxy {
             throws IOException, InterruptedException {
         Optional<ManagedRelease> found = find(release);
         if (found.isEmpty()) {
-            answer(
+            respond(
                     request,
                     response,
                     new CommandReply(404, "release '" + release + "' is not, or no more, on this page"));
             return;
         }
         checkControl(found.get());
-        Command wanted;
+        Command parsed;
         try {
-            wanted = ReleaseControl.command(command);
+            parsed = ReleaseControl.command(command);
         } catch (IllegalArgumentException e) {
-            answer(request, response, new CommandReply(400, e.getMessage()));
+            respond(request, response, new CommandReply(400, e.getMessage()));
             return;
         }
         User user = User.current();
         String by = user == null ? "anonymous" : user.getId();
-        answer(request, response, CommandReply.of(found.get().command(wanted, by), PATIENCE));
+        respond(request, response, CommandReply.of(found.get().command(parsed, by), COMMAND_TIMEOUT));
     }
 
     private Optional<ManagedRelease> find(String id) {
         return managedReleases().stream().filter(each -> each.id().equals(id)).findFirst();
     }
 
-    private static void answer(StaplerRequest2 request, StaplerResponse2 response, CommandReply reply)
+    private static void respond(StaplerRequest2 request, StaplerResponse2 response, CommandReply reply)
             throws IOException {
         String accepts = Optional.ofNullable(request.getHeader("Accept")).orElse("");
         if (accepts.contains("application/json")) {
             String json = ManifestJson.MAPPER.writeValueAsString(Map.of("message", reply.message()));
             send(response, reply.status(), "application/json", json);
-        } else if (reply.good()) {
+        } else if (reply.isSuccessful()) {
             response.sendRedirect(".");
         } else {
             send(response, reply.status(), "text/plain", reply.message());
@@ -142,14 +142,14 @@ public abstract class ReleasesPage implements StaplerProxy {
     }
 
     private Viewer viewer(StaplerRequest2 request, List<ManagedRelease> shown) {
-        Set<String> steerable =
+        Set<String> controllable =
                 shown.stream().filter(this::mayControl).map(ManagedRelease::id).collect(Collectors.toUnmodifiableSet());
         CrumbIssuer issuer = Jenkins.get().getCrumbIssuer();
-        boolean asks = issuer != null && !steerable.isEmpty();
+        boolean needsCrumb = issuer != null && !controllable.isEmpty();
         return new Viewer(
-                steerable,
-                asks ? issuer.getCrumbRequestField() : "",
-                asks ? issuer.getCrumb(request) : "",
+                controllable,
+                needsCrumb ? issuer.getCrumbRequestField() : "",
+                needsCrumb ? issuer.getCrumb(request) : "",
                 PageReader.current(),
                 "all".equals(request.getParameter("charts")));
     }

@@ -41,7 +41,7 @@ public class ReleasesWithoutRun extends ReleasesPage implements RootAction {
     @Override
     List<ManagedRelease> managedReleases() {
         return ReleaseManager.get().withoutRun().stream()
-                .filter(each -> may(each, GreyPermissions.VIEW))
+                .filter(each -> hasPermission(each, GreyPermissions.VIEW))
                 .toList();
     }
 
@@ -49,12 +49,12 @@ public class ReleasesWithoutRun extends ReleasesPage implements RootAction {
     PageBody body(List<ManagedRelease> shown) {
         return new PageBody(
                 shown.stream()
-                        .map(each -> ReleaseViews.of(each, RunNames.pointer(each.runId())))
+                        .map(each -> ReleaseViews.of(each, RunNames.link(each.runId())))
                         .toList(),
                 List.of(),
                 ReleaseManager.get().all().stream()
                         .filter(each -> !each.withoutRun() && each.outcome().isEmpty())
-                        .filter(each -> may(each, GreyPermissions.VIEW))
+                        .filter(each -> hasPermission(each, GreyPermissions.VIEW))
                         .map(each -> RunNames.page(each.app(), each.runId()))
                         .toList(),
                 true,
@@ -78,10 +78,10 @@ public class ReleasesWithoutRun extends ReleasesPage implements RootAction {
 
     @Override
     boolean mayControl(ManagedRelease managed) {
-        return may(managed, GreyPermissions.CONTROL);
+        return hasPermission(managed, GreyPermissions.CONTROL);
     }
 
-    private static boolean may(ManagedRelease managed, Permission permission) {
+    private static boolean hasPermission(ManagedRelease managed, Permission permission) {
         return job(managed).map(job -> job.hasPermission(permission)).orElseGet(() -> Jenkins.get()
                 .hasPermission(Jenkins.ADMINISTER));
     }

@@ -15,7 +15,7 @@ final class RunNames {
     }
 
     /** A link to the run, relative to a top-level page. */
-    static PageLink pointer(String run) {
+    static PageLink link(String run) {
         return new PageLink("", name(run), ".." + url(run));
     }
 

@@ -30,18 +30,19 @@ final class Surveys<T> {
      */
     record Look<T>(Optional<T> report, Optional<Instant> at, String problem, boolean running) {}
 
-    /** @param fresh how long a result is cached */
-    Surveys(Supplier<CompletableFuture<T>> surveys, Scheduler scheduler, Duration fresh) {
+    /** @param ttl how long a result is cached */
+    Surveys(Supplier<CompletableFuture<T>> surveys, Scheduler scheduler, Duration ttl) {
         this.surveys = surveys;
-        this.fresh = fresh;
+        this.fresh = ttl;
         this.scheduler = scheduler;
     }
 
     /** Returns the cached state, and starts a new survey if it has expired. */
-    Look<T> look() {
+    Look<T> read() {
         synchronized (this) {
-            boolean known = ended != null && scheduler.elapsed().minus(ended).compareTo(fresh) < 0;
-            if (last.running() || known) {
+            boolean cacheValid =
+                    ended != null && scheduler.elapsed().minus(ended).compareTo(fresh) < 0;
+            if (last.running() || cacheValid) {
                 return last;
             }
             last = new Look<>(last.report(), last.at(), last.problem(), true);
@@ -53,15 +54,15 @@ final class Surveys<T> {
             // for example an invalid fleet configuration; the page shows the error
             survey = CompletableFuture.failedFuture(e);
         }
-        survey.whenComplete(this::ended);
-        return now();
+        survey.whenComplete(this::onComplete);
+        return current();
     }
 
-    private synchronized Look<T> now() {
+    private synchronized Look<T> current() {
         return last;
     }
 
-    private synchronized void ended(T report, Throwable failure) {
+    private synchronized void onComplete(T report, Throwable failure) {
         ended = scheduler.elapsed();
         last = failure == null
                 ? new Look<>(Optional.of(report), Optional.of(scheduler.now()), "", false)

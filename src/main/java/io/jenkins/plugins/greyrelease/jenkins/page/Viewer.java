@@ -11,8 +11,8 @@ import java.util.Set;
  * @param reader the language and time zone
  * @param everything whether to chart all clusters instead of only the most important ones
  */
-record Viewer(Set<String> steerable, String crumbField, String crumb, PageReader reader, boolean everything) {
+record Viewer(Set<String> controllable, String crumbField, String crumb, PageReader reader, boolean allCharts) {
     Viewer {
-        steerable = Set.copyOf(steerable);
+        controllable = Set.copyOf(controllable);
     }
 }

@@ -27,10 +27,10 @@ public record PageReader(Language language, ZoneId zone) {
     public String page(Supplier<String> html) {
         // cache translations, because many table rows repeat the same text
         Map<Message, String> messages = new HashMap<>();
-        Map<String, String> known = new HashMap<>();
+        Map<String, String> translations = new HashMap<>();
         return PageTranslation.of(
                 Message.render(message -> messages.computeIfAbsent(message, language::of), html),
-                text -> known.computeIfAbsent(text, this::text));
+                text -> translations.computeIfAbsent(text, this::text));
     }
 
     private String text(String english) {

@@ -15,7 +15,7 @@ final class PageTranslation {
     private static final Pattern ATTRIBUTE =
             Pattern.compile("\\b(aria-label|title|data-question|data-headline)=\"([^\"]*)\"");
     private static final Pattern WORD = Pattern.compile("\\p{L}{2}|\\d \\p{L}\\b");
-    private static final Set<String> EMPTY = Set.of("input", "br", "img", "hr");
+    private static final Set<String> VOID_ELEMENTS = Set.of("input", "br", "img", "hr");
 
     private final UnaryOperator<String> words;
     private final StringBuilder page = new StringBuilder();
@@ -26,18 +26,18 @@ final class PageTranslation {
 
     private int open;
 
-    private PageTranslation(UnaryOperator<String> words) {
-        this.words = words;
+    private PageTranslation(UnaryOperator<String> translator) {
+        this.words = translator;
     }
 
     /**
      * Translates a page.
      *
      * @param html must be well-formed, as this plugin's pages are
-     * @param words translates one string
+     * @param translator translates one string
      */
-    static String of(String html, UnaryOperator<String> words) {
-        PageTranslation all = new PageTranslation(words);
+    static String of(String html, UnaryOperator<String> translator) {
+        PageTranslation all = new PageTranslation(translator);
         Matcher part = PART.matcher(html);
         while (part.find()) {
             if (part.group(2) == null) {
@@ -54,11 +54,11 @@ final class PageTranslation {
     }
 
     private void tag(String tag, boolean end, String name, String attributes) {
-        boolean leaves = alone.isEmpty()
+        boolean startsSkipping = alone.isEmpty()
                 && !end
-                && !EMPTY.contains(name)
+                && !VOID_ELEMENTS.contains(name)
                 && (name.equals("code") || attributes.contains("translate=\"no\""));
-        if (leaves) {
+        if (startsSkipping) {
             alone = name;
         }
         page.append(
@@ -80,7 +80,7 @@ final class PageTranslation {
                 .replace("&quot;", "\"")
                 .replace("&#x27;", "'")
                 .replace("&amp;", "&");
-        String known = words.apply(plain);
-        return known.equals(plain) ? text : EscapeUtil.escape(known);
+        String translation = words.apply(plain);
+        return translation.equals(plain) ? text : EscapeUtil.escape(translation);
     }
 }

@@ -45,19 +45,19 @@ public final class CommandRight {
         if (!Jenkins.get().isUseSecurity()) {
             return Optional.empty();
         }
-        return problem(people(origins(run.getCauses()), MAX_DEPTH), person -> mayExec(run, person));
+        return problem(startingUsers(origins(run.getCauses()), MAX_DEPTH), userId -> mayExec(run, userId));
     }
 
     /** Every user who started the run must have the permission. */
-    static Optional<String> problem(List<String> people, Predicate<String> mayExec) {
+    static Optional<String> problem(List<String> users, Predicate<String> mayExec) {
         String needed = "the permission Grey Release / Exec on this job is needed to run commands in pods";
-        if (people.isEmpty()) {
+        if (users.isEmpty()) {
             return Optional.of(
                     needed
                             + ", and no person started this run; start it by hand, or with the step 'build' from a run that a person started. Nothing was run");
         }
-        return people.stream()
-                .filter(person -> !mayExec.test(person))
+        return users.stream()
+                .filter(userId -> !mayExec.test(userId))
                 .findFirst()
                 .map(person ->
                         needed + ", and " + person + ", who started this run, does not have it. Nothing was run");
@@ -68,16 +68,16 @@ public final class CommandRight {
      * ignored, because a job's author can add an upstream trigger on any other job without the consent of the user who
      * starts that job.
      */
-    static List<String> people(List<Origin> origins, int depth) {
-        List<String> people = new ArrayList<>();
+    static List<String> startingUsers(List<Origin> origins, int depth) {
+        List<String> users = new ArrayList<>();
         for (Origin origin : origins) {
             if (origin.user() != null) {
-                people.add(origin.user());
+                users.add(origin.user());
             } else if (origin.type().equals(BUILD_STEP) && depth > 0) {
-                people.addAll(people(origin.upstream().get(), depth - 1));
+                users.addAll(startingUsers(origin.upstream().get(), depth - 1));
             }
         }
-        return people;
+        return users;
     }
 
     private static List<Origin> origins(List<Cause> causes) {
@@ -104,12 +104,12 @@ public final class CommandRight {
         }
     }
 
-    private static boolean mayExec(Run<?, ?> run, String person) {
-        User user = User.getById(person, false);
+    private static boolean mayExec(Run<?, ?> run, String userId) {
+        User user = User.getById(userId, false);
         try {
             return user != null && run.getParent().hasPermission2(user.impersonate2(), GreyPermissions.EXEC);
         } catch (AuthenticationException e) {
-            LOGGER.log(Level.INFO, e, () -> "The realm does not know " + person + ", who started " + run);
+            LOGGER.log(Level.INFO, e, () -> "The realm does not know " + userId + ", who started " + run);
             return false;
         }
     }

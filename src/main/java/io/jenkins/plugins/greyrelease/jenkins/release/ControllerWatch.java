@@ -18,7 +18,7 @@ public class ControllerWatch extends ItemListener {
     @Override
     public void onLocationChanged(Item item, String oldFullName, String newFullName) {
         ReleaseManager.get().managedReleases().renamed(oldFullName + "#", newFullName + "#");
-        ReleaseManager.get().news().renamed(oldFullName + "#", newFullName + "#");
+        ReleaseManager.get().notifier().renamed(oldFullName + "#", newFullName + "#");
     }
 
     @Override
@@ -35,11 +35,11 @@ public class ControllerWatch extends ItemListener {
     }
 
     private static void disownTickets(String job) {
-        ReleaseManager.get().news().renamed(job + "#", job + ManagedReleases.DELETED + "#");
+        ReleaseManager.get().notifier().renamed(job + "#", job + ManagedReleases.DELETED + "#");
     }
 
     @Override
     public void onBeforeShutdown() {
-        ReleaseManager.get().managedReleases().letGo();
+        ReleaseManager.get().managedReleases().detachAll();
     }
 }

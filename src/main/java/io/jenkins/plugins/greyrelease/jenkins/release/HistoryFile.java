@@ -24,9 +24,9 @@ final class HistoryFile implements TimelineRecorder.Archive {
 
     private final Supplier<Optional<Path>> place;
 
-    /** @param place supplies the file, or empty if the run no longer exists */
-    HistoryFile(Supplier<Optional<Path>> place) {
-        this.place = place;
+    /** @param location supplies the file, or empty if the run no longer exists */
+    HistoryFile(Supplier<Optional<Path>> location) {
+        this.place = location;
     }
 
     @Override
@@ -37,7 +37,7 @@ final class HistoryFile implements TimelineRecorder.Archive {
         }
         try {
             return Optional.of(ManifestJson.MAPPER.readValue(Files.readAllBytes(file.get()), ReleaseTimeline.class))
-                    .filter(recording -> recording.start() != null);
+                    .filter(timeline -> timeline.start() != null);
         } catch (NoSuchFileException e) {
             LOGGER.log(Level.FINEST, "No drawing yet in {0}", file.get());
             return Optional.empty();
@@ -54,7 +54,7 @@ final class HistoryFile implements TimelineRecorder.Archive {
     }
 
     @Override
-    public void write(ReleaseTimeline recording) {
+    public void write(ReleaseTimeline timeline) {
         Optional<Path> file = place.get();
         if (file.isEmpty()) {
             return;
@@ -62,7 +62,7 @@ final class HistoryFile implements TimelineRecorder.Archive {
         Path target = file.get();
         try {
             Files.createDirectories(Objects.requireNonNull(target.getParent(), "a run has a folder"));
-            AtomicFiles.write(target, ManifestJson.MAPPER.writeValueAsBytes(recording));
+            AtomicFiles.write(target, ManifestJson.MAPPER.writeValueAsBytes(timeline));
         } catch (IOException e) {
             LOGGER.log(Level.WARNING, "The drawing of a release cannot be kept in " + target, e);
         }

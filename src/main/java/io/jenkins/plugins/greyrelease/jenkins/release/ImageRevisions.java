@@ -19,7 +19,7 @@ import java.util.logging.Logger;
  */
 public record ImageRevisions(Registries registries) implements Function<String, Optional<String>> {
     private static final Logger LOGGER = Logger.getLogger(ImageRevisions.class.getName());
-    private static final int PATIENCE_SECONDS = 20;
+    private static final int TIMEOUT_SECONDS = 20;
 
     /** Returns empty if the image has no such label or cannot be read. */
     @Override
@@ -33,7 +33,7 @@ public record ImageRevisions(Registries registries) implements Function<String, 
             return registry.isEmpty()
                     ? Optional.empty()
                     : BaseLabels.label(registry.get(), ref.repository(), ref.reference(), ImageLabels.REVISION)
-                            .get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+                            .get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (IllegalArgumentException | ExecutionException | TimeoutException e) {
             LOGGER.log(
                     Level.WARNING,

@@ -13,18 +13,18 @@ public final class InterruptionCauses {
     /**
      * Returns a user ID, or a noun phrase for any other cause.
      *
-     * @param otherwise the text to return if there is no cause
+     * @param fallback the text to return if there is no cause
      */
-    public static String words(Collection<CauseOfInterruption> causes, String otherwise) {
+    public static String words(Collection<CauseOfInterruption> causes, String fallback) {
         return causes.isEmpty()
-                ? otherwise
+                ? fallback
                 : causes.stream().map(InterruptionCauses::words).collect(Collectors.joining(", "));
     }
 
     /** Describes the causes as a full sentence. */
-    public static String sentence(Collection<CauseOfInterruption> causes, String otherwise) {
+    public static String sentence(Collection<CauseOfInterruption> causes, String fallback) {
         return causes.isEmpty()
-                ? otherwise
+                ? fallback
                 : causes.stream()
                         .map(cause -> cause instanceof UserInterruption user
                                 ? user.getUserId() + " aborted the run"

@@ -68,7 +68,7 @@ public final class JobLedger {
     }
 
     /** Records the end of a release. Never throws, because a problem with the summary must not fail the release. */
-    synchronized void note(SavedUndertaking ended) {
+    synchronized void recordEnd(SavedUndertaking ended) {
         Optional<File> job = jobDirectory.apply(ended.run).filter(File::isDirectory);
         if (job.isEmpty()) {
             return;

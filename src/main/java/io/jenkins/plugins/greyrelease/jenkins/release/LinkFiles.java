@@ -26,7 +26,7 @@ import java.util.logging.Logger;
  */
 final class LinkFiles<L> implements LinkStore<L> {
     private static final Logger LOGGER = Logger.getLogger(LinkFiles.class.getName());
-    private static final String ENDING = ".json";
+    private static final String EXTENSION = ".json";
 
     private final Path directory;
     private final Class<L> type;
@@ -54,7 +54,7 @@ final class LinkFiles<L> implements LinkStore<L> {
 
     private Path file(L link) {
         byte[] key = name.apply(link).getBytes(StandardCharsets.UTF_8);
-        return directory.resolve(UUID.nameUUIDFromBytes(key) + ENDING);
+        return directory.resolve(UUID.nameUUIDFromBytes(key) + EXTENSION);
     }
 
     @Override
@@ -84,7 +84,7 @@ final class LinkFiles<L> implements LinkStore<L> {
     /** Logs unreadable files and leaves them in place. */
     @Override
     public List<L> open() {
-        File[] files = directory.toFile().listFiles((dir, name) -> name.endsWith(ENDING));
+        File[] files = directory.toFile().listFiles((dir, name) -> name.endsWith(EXTENSION));
         List<L> links = new ArrayList<>();
         if (files != null) {
             Arrays.sort(files);

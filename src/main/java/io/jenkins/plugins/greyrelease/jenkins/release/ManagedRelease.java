@@ -23,7 +23,7 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class ManagedRelease {
     /** The retry interval when the release cannot continue, for example because a cluster is no longer configured. */
-    private static final Duration AGAIN = Duration.ofMinutes(1);
+    private static final Duration RETRY_INTERVAL = Duration.ofMinutes(1);
 
     private final SavedUndertaking saved;
     private final StepSpec step;
@@ -35,11 +35,11 @@ public final class ManagedRelease {
     private volatile String stuck = "";
     private volatile boolean closing;
 
-    ManagedRelease(SavedUndertaking saved, StepSpec step, ReleaseServices setting) {
+    ManagedRelease(SavedUndertaking saved, StepSpec step, ReleaseServices context) {
         this.saved = saved;
         this.step = step;
-        this.setting = setting;
-        this.history = new TimelineRecorder(setting.scheduler(), setting.store().drawing(saved));
+        this.setting = context;
+        this.history = new TimelineRecorder(context.scheduler(), context.store().timelineArchive(saved));
         outcome().ifPresent(attendance::ended);
     }
 
@@ -78,7 +78,7 @@ public final class ManagedRelease {
     }
 
     /** When the step started the release. */
-    public Instant begun() {
+    public Instant startedAt() {
         return Instant.parse(saved.begun);
     }
 
@@ -92,7 +92,7 @@ public final class ManagedRelease {
      * Returns a future that completes with the release when the first batch check starts in this process. Returns null
      * if the release has a different ID.
      */
-    CompletableFuture<Release> underWay(String release) {
+    CompletableFuture<Release> awaitCheck(String release) {
         return release.equals(saved.release) ? underWay : null;
     }
 
@@ -110,7 +110,7 @@ public final class ManagedRelease {
 
     /** Whether the release is still in progress although its run has ended or was deleted. */
     public boolean withoutRun() {
-        return outcome().isEmpty() && attendance.forsaken();
+        return outcome().isEmpty() && attendance.isOrphaned();
     }
 
     /** Describes the current activity, one line per cluster. */
@@ -138,13 +138,13 @@ public final class ManagedRelease {
                         + (outcome().isPresent() ? " has ended" : " has not begun: try again in a moment"))));
     }
 
-    RunAttachment attendance() {
+    RunAttachment attachment() {
         return attendance;
     }
 
-    boolean isAskedForBy(String runId, String stepName, String asked) {
+    boolean matchesRequest(String runId, String stepName, String requestedArguments) {
         synchronized (saved) {
-            return !attendance.attended() && saved.isAskedForBy(runId, stepName, asked);
+            return !attendance.isAttached() && saved.matchesRequest(runId, stepName, requestedArguments);
         }
     }
 
@@ -167,37 +167,38 @@ public final class ManagedRelease {
      */
     CompletableFuture<Void> start() {
         CompletableFuture<Void> done = new CompletableFuture<>();
-        ReleaseEnvironment host = new ReleaseEnvironment(saved, setting, attendance, history, underWay);
-        host.run(step).whenComplete((begins, failure) -> setting.scheduler().execute(() -> {
-            try {
-                if (failure != null) {
-                    cannot(Causes.words(failure));
-                } else {
-                    release(begins);
-                }
-            } finally {
-                done.complete(null);
-            }
-        }));
+        ReleaseEnvironment environment = new ReleaseEnvironment(saved, setting, attendance, history, underWay);
+        environment.run(step).whenComplete((releaseRun, failure) -> setting.scheduler()
+                .execute(() -> {
+                    try {
+                        if (failure != null) {
+                            onStartFailure(Causes.describe(failure));
+                        } else {
+                            release(releaseRun);
+                        }
+                    } finally {
+                        done.complete(null);
+                    }
+                }));
         return done;
     }
 
     /** Ends the release if it has not started in any cluster. Otherwise retries until a user has fixed the problem. */
-    private void cannot(String why) {
+    private void onStartFailure(String reason) {
         if (saved.release == null) {
-            end(new StepOutcome(Status.REFUSED, why, Map.of()));
+            end(new StepOutcome(Status.REFUSED, reason, Map.of()));
             return;
         }
-        if (!why.equals(stuck)) {
-            stuck = why;
+        if (!reason.equals(stuck)) {
+            stuck = reason;
             attendance.log("release " + saved.release + " of " + app() + " cannot go on, tried again every "
-                    + AGAIN.toSeconds() + " s: " + why);
+                    + RETRY_INTERVAL.toSeconds() + " s: " + reason);
         }
-        setting.scheduler().after(AGAIN, this::start);
+        setting.scheduler().after(RETRY_INTERVAL, this::start);
     }
 
-    private void release(ReleaseRun begins) {
-        ReleaseSpec spec = begins.spec();
+    private void release(ReleaseRun releaseRun) {
+        ReleaseSpec spec = releaseRun.spec();
         stuck = "";
         List<String> problems = saved.release == null
                 ? setting.rules().problems(saved.run, spec.namespace(), spec.clusters())
@@ -212,9 +213,9 @@ public final class ManagedRelease {
                 by = saved.abortedBy;
             } else {
                 by = null;
-                Map<String, Object> fixed = new LinkedHashMap<>(saved.givenArguments());
-                fixed.put("clusters", spec.clusters());
-                saved.arguments = JsonMaps.write(fixed);
+                Map<String, Object> resolvedArguments = new LinkedHashMap<>(saved.givenArguments());
+                resolvedArguments.put("clusters", spec.clusters());
+                saved.arguments = JsonMaps.write(resolvedArguments);
             }
         }
         if (by != null) {
@@ -226,23 +227,23 @@ public final class ManagedRelease {
             return;
         }
         save();
-        CompletableFuture<StepOutcome> outcome = begins.start();
-        run = begins;
+        CompletableFuture<StepOutcome> outcome = releaseRun.start();
+        run = releaseRun;
         outcome.whenComplete((end, failure) -> setting.scheduler()
-                .execute(() -> released(
+                .execute(() -> onFinished(
                         failure == null
                                 ? end
                                 : new StepOutcome(Status.FAILURE, "the release broke: " + failure, Map.of()))));
         if (saved.abortedBy != null) {
-            begins.abort(saved.abortedBy);
+            releaseRun.abort(saved.abortedBy);
         }
     }
 
-    private void released(StepOutcome end) {
+    private void onFinished(StepOutcome end) {
         // if the result lists clusters, the release was rejected after it had started but before anything was changed
         boolean untouched = end.result().get("clusters") instanceof List<?> clusters && !clusters.isEmpty();
-        boolean refusedInTheMiddle = end.status() == Status.REFUSED && saved.release != null && !untouched;
-        end(refusedInTheMiddle ? new StepOutcome(Status.OPEN, end.reason(), end.result(), false) : end);
+        boolean rejectedMidRelease = end.status() == Status.REFUSED && saved.release != null && !untouched;
+        end(rejectedMidRelease ? new StepOutcome(Status.OPEN, end.reason(), end.result(), false) : end);
     }
 
     /** Stores the outcome. Does nothing during shutdown, because the next process resumes the release. */
@@ -252,7 +253,7 @@ public final class ManagedRelease {
                 return;
             }
             saved.ended = setting.scheduler().now().toString();
-            saved.known = Boolean.TRUE.equals(saved.known) || attendance.attended();
+            saved.known = Boolean.TRUE.equals(saved.known) || attendance.isAttached();
             saved.status = end.status().name();
             saved.message = end.message();
             saved.reason = Message.store(List.of(end.reason()));
@@ -282,11 +283,11 @@ public final class ManagedRelease {
     }
 
     /** Called when the run has ended or was deleted. Aborts the release, which then proceeds to a safe state. */
-    void forsake() {
+    void orphan() {
         if (outcome().isEmpty()) {
-            String why = "run " + runId() + " has ended without it";
-            attendance.leave(why);
-            abort("Jenkins, since " + why);
+            String reason = "run " + runId() + " has ended without it";
+            attendance.orphan(reason);
+            abort("Jenkins, since " + reason);
         }
     }
 
@@ -299,7 +300,7 @@ public final class ManagedRelease {
     }
 
     /** Called on shutdown. Stops reconciling the release and leaves its file unchanged. */
-    void letGo() {
+    void detach() {
         closing = true;
         release().ifPresent(Release::detach);
     }

@@ -14,7 +14,7 @@ interface ManagedReleaseStore {
     void save(SavedUndertaking managed);
 
     /** The store for the timeline of a release. */
-    TimelineRecorder.Archive drawing(SavedUndertaking managed);
+    TimelineRecorder.Archive timelineArchive(SavedUndertaking managed);
 
     /** All releases that have not ended. */
     List<SavedUndertaking> open();

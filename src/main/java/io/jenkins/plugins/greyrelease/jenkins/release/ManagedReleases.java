@@ -41,8 +41,8 @@ final class ManagedReleases {
     private volatile boolean hasLetGo;
 
     /** @param steps finds a step by its name */
-    ManagedReleases(ReleaseServices setting, Ids ids, Function<String, StepSpec> steps) {
-        this.setting = setting;
+    ManagedReleases(ReleaseServices context, Ids ids, Function<String, StepSpec> steps) {
+        this.setting = context;
         this.ids = ids;
         this.steps = steps;
     }
@@ -56,40 +56,41 @@ final class ManagedReleases {
      * @return the release, immediately; it runs asynchronously
      * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException listing all invalid arguments
      */
-    ManagedRelease attend(String id, String run, StepSpec step, Map<String, Object> given, RunCallbacks callbacks) {
+    ManagedRelease startOrAttach(
+            String id, String run, StepSpec step, Map<String, Object> given, RunCallbacks callbacks) {
         ReleaseRequest request = ReleaseRequest.of(step, given);
-        String asked = JsonMaps.write(given);
+        String requestedArguments = JsonMaps.write(given);
         List<SavedUndertaking> ended = setting.store().ended(run);
         boolean failing = id == null && request instanceof ReleaseRequest.Back && callbacks.isFailing();
         ManagedRelease managed;
-        boolean fresh;
+        boolean isNew;
         synchronized (known) {
             read();
-            forget();
+            evictEndedOrphans();
             Optional<ManagedRelease> before = id == null
                     ? known.values().stream()
-                            .filter(each -> each.isAskedForBy(run, step.name(), asked))
+                            .filter(each -> each.matchesRequest(run, step.name(), requestedArguments))
                             .findFirst()
-                            .or(() -> ended(ended, each -> each.isAskedForBy(run, step.name(), asked)))
+                            .or(() -> ended(ended, each -> each.matchesRequest(run, step.name(), requestedArguments)))
                     : Optional.ofNullable(known.get(id)).or(() -> ended(ended, each -> each.id.equals(id)));
-            fresh = before.isEmpty();
-            managed = before.orElseGet(() -> create(run, step, request, asked, failing));
+            isNew = before.isEmpty();
+            managed = before.orElseGet(() -> create(run, step, request, requestedArguments, failing));
             known.put(managed.id(), managed);
-            managed.attendance().expect();
+            managed.attachment().expect();
         }
-        managed.attendance().attach(callbacks);
-        if (fresh) {
-            begin(managed);
+        managed.attachment().attach(callbacks);
+        if (isNew) {
+            start(managed);
         } else if (!managed.runId().equals(run)) {
             managed.renamed(run);
         }
         return managed;
     }
 
-    private Optional<ManagedRelease> ended(List<SavedUndertaking> ended, Predicate<SavedUndertaking> wanted) {
+    private Optional<ManagedRelease> ended(List<SavedUndertaking> ended, Predicate<SavedUndertaking> filter) {
         return ended.stream()
                 .filter(each -> !known.containsKey(each.id))
-                .filter(wanted)
+                .filter(filter)
                 .findFirst()
                 .map(this::of);
     }
@@ -107,20 +108,20 @@ final class ManagedReleases {
             ManagedRelease managed = of(saved);
             known.put(saved.id, managed);
             // a release that has not changed anything yet must not start if its run no longer exists
-            turn(managed, turns.getOrDefault(managed.appId(), saved.release == null ? resumed : loaded));
+            enqueue(managed, turns.getOrDefault(managed.appId(), saved.release == null ? resumed : loaded));
         }
     }
 
-    private void turn(ManagedRelease managed, CompletableFuture<Void> before) {
+    private void enqueue(ManagedRelease managed, CompletableFuture<Void> before) {
         turns.put(managed.appId(), before.thenComposeAsync(done -> managed.start(), setting.scheduler()));
     }
 
     /** Starts a release immediately, or queues it behind older releases of the same app that have not started yet. */
-    private void begin(ManagedRelease managed) {
+    private void start(ManagedRelease managed) {
         synchronized (known) {
             CompletableFuture<Void> before = turns.get(managed.appId());
             if (before != null && !before.isDone()) {
-                turn(managed, before);
+                enqueue(managed, before);
                 return;
             }
             turns.remove(managed.appId());
@@ -128,15 +129,16 @@ final class ManagedReleases {
         managed.start();
     }
 
-    private ManagedRelease create(String run, StepSpec step, ReleaseRequest request, String asked, boolean failing) {
+    private ManagedRelease create(
+            String run, StepSpec step, ReleaseRequest request, String requestedArguments, boolean failing) {
         SavedUndertaking saved = new SavedUndertaking();
         saved.id = ids.next(ID_LENGTH);
         saved.run = run;
         saved.step = step.name();
         saved.app = request.app();
         saved.namespace = request.namespace();
-        saved.asked = asked;
-        saved.arguments = asked;
+        saved.asked = requestedArguments;
+        saved.arguments = requestedArguments;
         saved.failing = failing ? Boolean.TRUE : null;
         saved.begun = setting.scheduler().now().toString();
         ManagedRelease managed = new ManagedRelease(saved, step, setting);
@@ -162,8 +164,8 @@ final class ManagedReleases {
         // Jenkins may take seconds to load the runs; releases in the middle of a batch do not wait for that
         loaded.complete(null);
         left.stream()
-                .filter(each -> !each.attendance().attended() && !alive.test(each.runId()))
-                .forEach(ManagedRelease::forsake);
+                .filter(each -> !each.attachment().isAttached() && !alive.test(each.runId()))
+                .forEach(ManagedRelease::orphan);
         resumed.complete(null);
     }
 
@@ -172,24 +174,24 @@ final class ManagedReleases {
      *
      * @return the run's releases that have not ended yet
      */
-    List<ManagedRelease> gone(String run) {
+    List<ManagedRelease> onRunEnded(String run) {
         List<ManagedRelease> left = all().stream()
                 .filter(each -> each.runId().equals(run) && each.outcome().isEmpty())
                 .toList();
-        left.forEach(ManagedRelease::forsake);
+        left.forEach(ManagedRelease::orphan);
         synchronized (known) {
             known.values()
                     .removeIf(each -> each.runId().equals(run) && each.outcome().isPresent());
-            forget();
+            evictEndedOrphans();
         }
         return left;
     }
 
     /** Evicts releases that ended after their run. They are on disk, and no step will look them up here. */
-    private void forget() {
+    private void evictEndedOrphans() {
         known.values()
                 .removeIf(
-                        each -> each.outcome().isPresent() && each.attendance().forsaken());
+                        each -> each.outcome().isPresent() && each.attachment().isOrphaned());
     }
 
     /** Called when a job was renamed. Replaces the run ID prefix {@code from} with {@code to}. */
@@ -204,7 +206,7 @@ final class ManagedReleases {
      * inherit them.
      */
     void deleted(String job) {
-        all().stream().filter(each -> each.runId().startsWith(job + "#")).forEach(ManagedRelease::forsake);
+        all().stream().filter(each -> each.runId().startsWith(job + "#")).forEach(ManagedRelease::orphan);
         disown(job);
     }
 
@@ -216,12 +218,12 @@ final class ManagedReleases {
     }
 
     /** Called on shutdown. */
-    void letGo() {
+    void detachAll() {
         hasLetGo = true;
-        all().forEach(ManagedRelease::letGo);
+        all().forEach(ManagedRelease::detach);
     }
 
-    boolean hasLetGo() {
+    boolean isDetached() {
         return hasLetGo;
     }
 
@@ -249,10 +251,10 @@ final class ManagedReleases {
      * Completes with a release of this run when its first batch check starts in this process. After a restart, a step
      * inside the check may resume before the release does. Fails if the run has no such release.
      */
-    CompletableFuture<Release> underWay(String run, String id) {
+    CompletableFuture<Release> awaitCheck(String run, String id) {
         return all().stream()
                 .filter(each -> each.runId().equals(run) && each.outcome().isEmpty())
-                .map(each -> each.underWay(id))
+                .map(each -> each.awaitCheck(id))
                 .filter(Objects::nonNull)
                 .findFirst()
                 .orElseGet(() -> CompletableFuture.failedFuture(
@@ -265,7 +267,7 @@ final class ManagedReleases {
         setting.store().ended(run).forEach(saved -> found.put(saved.id, of(saved)));
         all().stream().filter(each -> each.runId().equals(run)).forEach(each -> found.put(each.id(), each));
         List<ManagedRelease> sorted = new ArrayList<>(found.values());
-        sorted.sort(Comparator.comparing(ManagedRelease::begun));
+        sorted.sort(Comparator.comparing(ManagedRelease::startedAt));
         return sorted;
     }
 }

@@ -38,15 +38,18 @@ public record Production(List<String> commits, Set<String> runs, Set<String> ima
      * Returns the recorded commits plus those in the image labels, because a run may have released an image that
      * another run built.
      *
-     * @param made returns the commit that an image was built from
+     * @param commitOfImage returns the commit that an image was built from
      * @return empty unless the commits of all versions are known
      */
-    public List<String> commits(Function<String, Optional<String>> made) {
-        List<String> named =
-                images.stream().flatMap(image -> made.apply(image).stream()).toList();
-        return commits.isEmpty() && named.size() < images.size()
+    public List<String> commits(Function<String, Optional<String>> commitOfImage) {
+        List<String> labelCommits = images.stream()
+                .flatMap(image -> commitOfImage.apply(image).stream())
+                .toList();
+        return commits.isEmpty() && labelCommits.size() < images.size()
                 ? List.of()
-                : Stream.concat(commits.stream(), named.stream()).distinct().toList();
+                : Stream.concat(commits.stream(), labelCommits.stream())
+                        .distinct()
+                        .toList();
     }
 
     /**
@@ -67,16 +70,16 @@ public record Production(List<String> commits, Set<String> runs, Set<String> ima
     public static Production before(Run<?, ?> run, Scope scope) {
         Job<?, ?> job = run.getParent();
         ItemGroup<?> folder = job.getParent();
-        List<Place> beside = new ArrayList<>();
+        List<Place> siblings = new ArrayList<>();
         try (ACLContext system = ACL.as2(ACL.SYSTEM2)) {
             for (Item item : folder.getItems()) {
                 if (item instanceof Job<?, ?> other && other != job && JobLedger.has(other.getRootDir())) {
-                    beside.addAll(JobLedger.read(other.getRootDir()).places());
+                    siblings.addAll(JobLedger.read(other.getRootDir()).places());
                 }
             }
         }
         return before(
-                run.getExternalizableId(), JobLedger.read(job.getRootDir()).places(), beside, scope);
+                run.getExternalizableId(), JobLedger.read(job.getRootDir()).places(), siblings, scope);
     }
 
     /**
@@ -84,9 +87,9 @@ public record Production(List<String> commits, Set<String> runs, Set<String> ima
      *
      * @param run the current run, whose own releases are ignored
      */
-    static Production before(String run, List<Place> own, List<Place> beside, Scope scope) {
+    static Production before(String run, List<Place> own, List<Place> siblings, Scope scope) {
         Map<List<String>, Place> newest = new LinkedHashMap<>();
-        Stream.of(own, beside)
+        Stream.of(own, siblings)
                 .flatMap(Collection::stream)
                 .filter(place -> !place.run().equals(run))
                 .forEach(place -> newest.merge(
@@ -94,9 +97,9 @@ public record Production(List<String> commits, Set<String> runs, Set<String> ima
                         place,
                         (one, other) -> one.at().compareTo(other.at()) >= 0 ? one : other));
         if (!scope.app().isEmpty()) {
-            List<Place> there = newest.values().stream().filter(scope::has).toList();
-            Set<String> clusters = there.stream().map(Place::cluster).collect(Collectors.toSet());
-            return of(clusters.containsAll(scope.clusters()) ? there : List.of());
+            List<Place> matching = newest.values().stream().filter(scope::has).toList();
+            Set<String> clusters = matching.stream().map(Place::cluster).collect(Collectors.toSet());
+            return of(clusters.containsAll(scope.clusters()) ? matching : List.of());
         }
         Set<String> apps = own.stream().map(Place::app).collect(Collectors.toSet());
         return of(newest.values().stream()
@@ -105,16 +108,21 @@ public record Production(List<String> commits, Set<String> runs, Set<String> ima
     }
 
     private static Production of(List<Place> places) {
-        boolean noted = places.stream().noneMatch(place -> place.revisions().isEmpty());
-        boolean theirs = places.stream().allMatch(place -> place.remark().isEmpty());
+        boolean allHaveRevisions =
+                places.stream().noneMatch(place -> place.revisions().isEmpty());
+        boolean allReleasedByRuns =
+                places.stream().allMatch(place -> place.remark().isEmpty());
         return new Production(
                 places.stream()
-                        .filter(place -> noted)
+                        .filter(place -> allHaveRevisions)
                         .flatMap(place -> place.revisions().stream())
                         .map(Revision::commit)
                         .distinct()
                         .toList(),
-                places.stream().filter(place -> theirs).map(Place::run).collect(Collectors.toSet()),
+                places.stream()
+                        .filter(place -> allReleasedByRuns)
+                        .map(Place::run)
+                        .collect(Collectors.toSet()),
                 places.stream().map(Place::image).collect(Collectors.toSet()));
     }
 }

@@ -51,17 +51,17 @@ final class ReleaseEnvironment implements StepEnvironment {
     private final CompletableFuture<Release> underWay;
     private final CompletableFuture<Release> release = new CompletableFuture<>();
 
-    /** @param underWay completed when the first batch check starts */
+    /** @param checkStarted completed when the first batch check starts */
     ReleaseEnvironment(
             SavedUndertaking saved,
-            ReleaseServices setting,
-            RunAttachment attendance,
+            ReleaseServices context,
+            RunAttachment attachment,
             TimelineRecorder history,
-            CompletableFuture<Release> underWay) {
-        this.underWay = underWay;
+            CompletableFuture<Release> checkStarted) {
+        this.underWay = checkStarted;
         this.saved = saved;
-        this.setting = setting;
-        this.attendance = attendance;
+        this.setting = context;
+        this.attendance = attachment;
         this.history = history;
     }
 
@@ -81,7 +81,7 @@ final class ReleaseEnvironment implements StepEnvironment {
      * what was read.
      */
     private void checkNamedClusters() {
-        if (hasBegunRelease() || saved.clusters().isEmpty()) {
+        if (hasStartedRelease() || saved.clusters().isEmpty()) {
             return;
         }
         List<String> names =
@@ -100,9 +100,9 @@ final class ReleaseEnvironment implements StepEnvironment {
     @Override
     public void event(ReleaseEvent event) {
         if (event.kind() == ReleaseEvent.Kind.STARTED || event.kind() == ReleaseEvent.Kind.ATTACHED) {
-            release.thenAccept(begun -> {
+            release.thenAccept(started -> {
                 synchronized (saved) {
-                    saved.release = begun.id();
+                    saved.release = started.id();
                     setting.store().save(saved);
                 }
             });
@@ -110,7 +110,7 @@ final class ReleaseEnvironment implements StepEnvironment {
     }
 
     @Override
-    public boolean hasBegunRelease() {
+    public boolean hasStartedRelease() {
         synchronized (saved) {
             return saved.release != null;
         }
@@ -139,7 +139,7 @@ final class ReleaseEnvironment implements StepEnvironment {
     @Override
     public Fleet fleet() {
         Fleet fleet = setting.fleet().get();
-        return hasBegunRelease()
+        return hasStartedRelease()
                 ? fleet
                 : KnownFleet.of(
                         fleet, saved.clusters(), names -> setting.rules().problems(saved.run, saved.namespace, names));
@@ -166,12 +166,12 @@ final class ReleaseEnvironment implements StepEnvironment {
     }
 
     @Override
-    public RunNotifier news() {
-        return setting.news();
+    public RunNotifier notifier() {
+        return setting.notifier();
     }
 
     @Override
-    public NotificationState newsMemory() {
+    public NotificationState notificationState() {
         Map<String, String> open = new TreeMap<>();
         synchronized (saved) {
             JsonMaps.read(saved.news).forEach((state, since) -> open.put(state, String.valueOf(since)));
@@ -191,10 +191,10 @@ final class ReleaseEnvironment implements StepEnvironment {
 
     @Override
     public Release release(ReleaseSpec spec, ReleaseHooks hooks, IfBusy ifBusy) {
-        Release begins = setting.releases().start(spec, history.watching(hooks), ifBusy);
-        history.follow(begins);
-        release.complete(begins);
-        return begins;
+        Release newRelease = setting.releases().start(spec, history.watching(hooks), ifBusy);
+        history.follow(newRelease);
+        release.complete(newRelease);
+        return newRelease;
     }
 
     /** Stores the content, so that the same files are released after a restart even if the workspace has changed. */

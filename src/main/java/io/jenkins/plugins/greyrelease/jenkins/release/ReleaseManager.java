@@ -68,15 +68,15 @@ public class ReleaseManager {
                         scheduler,
                         LinkFiles.ofTickets(Jenkins.get().getRootDir().toPath()),
                         ReleaseManager::warn,
-                        this::releases),
+                        this::hasReleaseInProgress),
                 new Commits(
                         () -> GreyReleaseConfiguration.get().services().gitlab(),
                         scheduler,
                         LinkFiles.ofCommits(Jenkins.get().getRootDir().toPath()),
                         ReleaseManager::warn,
-                        this::releases));
+                        this::hasReleaseInProgress));
         File directory = new File(Jenkins.get().getRootDir(), "grey-release");
-        ReleaseServices setting = new ReleaseServices(
+        ReleaseServices context = new ReleaseServices(
                 new ReleaseEngine(fleet, registries, scheduler, ids, new InstalledExtensions(), url)
                         .provenBy(HomeLock.take(directory.toPath(), ids)),
                 fleet,
@@ -94,7 +94,7 @@ public class ReleaseManager {
                         .orElse(List.of("the run " + run + " is gone")),
                 news,
                 run -> find(run).map(found -> StepTasks.ref(found).url()).orElse(""));
-        managedReleases = new ManagedReleases(setting, ids, name -> StepCatalog.named(name)
+        managedReleases = new ManagedReleases(context, ids, name -> StepCatalog.named(name)
                 .orElseThrow(() -> new IllegalStateException("no step " + name)));
     }
 
@@ -126,19 +126,20 @@ public class ReleaseManager {
     }
 
     /**
-     * Starts a release for a step, or finds it again after a restart; see {@link ManagedReleases#attend}.
+     * Starts a release for a step, or finds it again after a restart; see {@link ManagedReleases#startOrAttach}.
      *
      * @param id the ID of the managed release if the step has stored one, otherwise null
      */
-    public ManagedRelease attend(
+    public ManagedRelease startOrAttach(
             String id, Run<?, ?> run, StepSpec step, Map<String, Object> arguments, RunCallbacks callbacks) {
-        ManagedRelease begun = managedReleases.attend(id, run.getExternalizableId(), step, arguments, callbacks);
+        ManagedRelease managed =
+                managedReleases.startOrAttach(id, run.getExternalizableId(), step, arguments, callbacks);
         if (id == null) {
             // If the plugin was installed into a running Jenkins, it never receives the event that jobs are loaded. A
             // starting step proves that they are.
             resume();
         }
-        return begun;
+        return managed;
     }
 
     /**
@@ -178,21 +179,21 @@ public class ReleaseManager {
      * Completes with the run's release when its first batch check starts in this process. Fails if the run has no such
      * release.
      */
-    public CompletableFuture<Release> underWay(Run<?, ?> run, String id) {
-        return managedReleases.underWay(run.getExternalizableId(), id);
+    public CompletableFuture<Release> awaitCheck(Run<?, ?> run, String id) {
+        return managedReleases.awaitCheck(run.getExternalizableId(), id);
     }
 
     /** Whether Jenkins is shutting down. */
     public boolean isShuttingDown() {
-        return managedReleases.hasLetGo();
+        return managedReleases.isDetached();
     }
 
-    public RunNotifier news() {
+    public RunNotifier notifier() {
         return news;
     }
 
     /** Whether the run has a release in progress. */
-    private boolean releases(String run) {
+    private boolean hasReleaseInProgress(String run) {
         return all().stream()
                 .anyMatch(each -> each.runId().equals(run) && each.outcome().isEmpty());
     }

@@ -25,7 +25,7 @@ record ReleaseServices(
         Scheduler scheduler,
         ManagedReleaseStore store,
         Rules rules,
-        RunNotifier news,
+        RunNotifier notifier,
         UnaryOperator<String> pages) {
 
     /** Restricts where a run may release to. */

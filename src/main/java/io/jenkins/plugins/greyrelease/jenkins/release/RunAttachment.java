@@ -19,7 +19,7 @@ import java.util.function.Function;
  */
 final class RunAttachment {
     /** The number of lines buffered for a run that has not resumed yet. The oldest lines are dropped first. */
-    private static final int MOST_LINES = 500;
+    private static final int MAX_BUFFERED_LINES = 500;
 
     /** All steps that have attached, with the current one last. */
     private final List<RunCallbacks> attached = new ArrayList<>();
@@ -56,14 +56,14 @@ final class RunAttachment {
      * arguments, and files from earlier versions do not record which of them owns the release.
      */
     void attach(RunCallbacks callbacks) {
-        Asked open;
+        Asked pending;
         StepOutcome end;
         CompletableFuture<RunCallbacks> awaited;
         synchronized (this) {
             attached.add(callbacks);
             present = callbacks;
             gone = null;
-            open = asked;
+            pending = asked;
             end = outcome;
             awaited = coming;
             unheard.forEach(callbacks::log);
@@ -72,38 +72,38 @@ final class RunAttachment {
         awaited.complete(callbacks);
         if (end != null) {
             callbacks.ended(end);
-        } else if (open != null) {
-            forward(open, callbacks);
+        } else if (pending != null) {
+            forward(pending, callbacks);
         }
     }
 
     /** Called when the run has ended or was deleted. */
-    void leave(String why) {
-        Asked open;
+    void orphan(String reason) {
+        Asked pending;
         CompletableFuture<RunCallbacks> awaited;
         synchronized (this) {
             present = null;
             attached.clear();
             unheard.clear();
             expected = false;
-            gone = why;
-            open = asked;
+            gone = reason;
+            pending = asked;
             awaited = coming;
             coming = new CompletableFuture<>();
         }
         awaited.complete(null);
-        if (open != null) {
-            open.answer.complete(new Verdict.Aborted(why));
+        if (pending != null) {
+            pending.answer.complete(new Verdict.Aborted(reason));
         }
     }
 
     /** Whether the run has ended or was deleted. */
-    synchronized boolean forsaken() {
+    synchronized boolean isOrphaned() {
         return gone != null;
     }
 
     /** Whether a step is attached, or about to be. */
-    synchronized boolean attended() {
+    synchronized boolean isAttached() {
         return present != null || expected;
     }
 
@@ -113,7 +113,8 @@ final class RunAttachment {
             callbacks = present;
             if (callbacks == null && gone == null) {
                 unheard.add(line);
-                unheard.subList(0, Math.max(0, unheard.size() - MOST_LINES)).clear();
+                unheard.subList(0, Math.max(0, unheard.size() - MAX_BUFFERED_LINES))
+                        .clear();
             }
         }
         if (callbacks != null) {
@@ -142,44 +143,44 @@ final class RunAttachment {
     }
 
     CompletableFuture<Verdict> block(Map<String, String> environment, String label) {
-        Asked mine = new Asked(environment, label);
+        Asked check = new Asked(environment, label);
         RunCallbacks callbacks;
         synchronized (this) {
             if (gone != null) {
                 return CompletableFuture.completedFuture(new Verdict.Aborted(gone));
             }
-            asked = mine;
+            asked = check;
             callbacks = present;
         }
-        mine.answer.whenComplete((verdict, failure) -> {
+        check.answer.whenComplete((verdict, failure) -> {
             CompletableFuture<Verdict> running;
             synchronized (this) {
-                running = mine.forwarded;
-                asked = asked == mine ? null : asked;
+                running = check.forwarded;
+                asked = asked == check ? null : asked;
             }
-            if (mine.answer.isCancelled() && running != null) {
+            if (check.answer.isCancelled() && running != null) {
                 running.cancel(false);
             }
         });
         if (callbacks != null) {
-            forward(mine, callbacks);
+            forward(check, callbacks);
         }
-        return mine.answer;
+        return check.answer;
     }
 
-    private void forward(Asked open, RunCallbacks callbacks) {
-        CompletableFuture<Verdict> running = callbacks.block(open.environment, open.label);
+    private void forward(Asked pending, RunCallbacks callbacks) {
+        CompletableFuture<Verdict> running = callbacks.block(pending.environment, pending.label);
         synchronized (this) {
-            open.forwarded = running;
+            pending.forwarded = running;
         }
-        if (open.answer.isCancelled()) {
+        if (pending.answer.isCancelled()) {
             running.cancel(false);
         }
         running.whenComplete((verdict, failure) -> {
             if (failure == null) {
-                open.answer.complete(verdict);
+                pending.answer.complete(verdict);
             } else if (!running.isCancelled()) {
-                open.answer.completeExceptionally(failure);
+                pending.answer.completeExceptionally(failure);
             }
         });
     }

@@ -54,7 +54,7 @@ public final class RunCommits {
      * built.
      */
     public static List<CommitHistory> of(Run<?, ?> run) {
-        Set<CommitHistory> all = new LinkedHashSet<>(kept(run));
+        Set<CommitHistory> all = new LinkedHashSet<>(readOrReportProblem(run));
         upstream(run.getCauses(), all);
         return List.copyOf(all);
     }
@@ -63,14 +63,14 @@ public final class RunCommits {
         for (Cause cause : causes) {
             if (cause instanceof Cause.UpstreamCause upstream) {
                 if (upstream.getUpstreamRun() != null) {
-                    all.addAll(kept(upstream.getUpstreamRun()));
+                    all.addAll(readOrReportProblem(upstream.getUpstreamRun()));
                 }
                 upstream(upstream.getUpstreamCauses(), all);
             }
         }
     }
 
-    private static List<CommitHistory> kept(Run<?, ?> run) {
+    private static List<CommitHistory> readOrReportProblem(Run<?, ?> run) {
         try {
             return read(run.getRootDir());
         } catch (IOException e) {

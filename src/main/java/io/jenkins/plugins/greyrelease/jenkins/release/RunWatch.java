@@ -15,20 +15,20 @@ public class RunWatch extends RunListener<Run<?, ?>> {
     public void onCompleted(Run<?, ?> run, TaskListener listener) {
         ReleaseManager.get().ended(run);
         String root = Objects.requireNonNullElse(Jenkins.get().getRootUrl(), "<Jenkins>/");
-        for (ManagedRelease left : ReleaseManager.get().managedReleases().gone(run.getExternalizableId())) {
-            listener.getLogger().println(farewell(left, root));
+        for (ManagedRelease orphan : ReleaseManager.get().managedReleases().onRunEnded(run.getExternalizableId())) {
+            listener.getLogger().println(orphanMessage(orphan, root));
         }
     }
 
     /** Returns the log line for a run that was killed while its release was in progress. */
-    static String farewell(ManagedRelease left, String root) {
-        return "The release of " + left.app() + " in " + String.join(", ", left.clusters())
+    static String orphanMessage(ManagedRelease orphan, String root) {
+        return "The release of " + orphan.app() + " in " + String.join(", ", orphan.clusters())
                 + " is not over: it goes to its safe end without this run, as its onAbort says. See and steer it at "
                 + root + "grey-releases/";
     }
 
     @Override
     public void onDeleted(Run<?, ?> run) {
-        ReleaseManager.get().managedReleases().gone(run.getExternalizableId());
+        ReleaseManager.get().managedReleases().onRunEnded(run.getExternalizableId());
     }
 }

@@ -92,9 +92,9 @@ final class SavedUndertaking {
      * Whether this release may belong to a step that is starting. After a restart, a step may have lost the ID and
      * repeat its request.
      */
-    boolean isAskedForBy(String otherRun, String otherStep, String otherAsked) {
-        boolean forgotten = known == null ? ended == null : !known;
-        return forgotten && run.equals(otherRun) && step.equals(otherStep) && asked.equals(otherAsked);
+    boolean matchesRequest(String otherRun, String otherStep, String otherAsked) {
+        boolean unclaimed = known == null ? ended == null : !known;
+        return unclaimed && run.equals(otherRun) && step.equals(otherStep) && asked.equals(otherAsked);
     }
 
     /** Whether this is a release of the given app and not a rollback. */

@@ -28,7 +28,7 @@ public final class StepTasks {
     public static TaskRunner of(Run<?, ?> run, StepSpec step, Map<String, Object> arguments, RunCallbacks callbacks) {
         StepTask task = StepCatalog.task(step, arguments)
                 .orElseThrow(() -> new IllegalArgumentException(step.name() + " is no task: it releases something"));
-        TaskEnvironment host = new TaskEnvironment(
+        TaskEnvironment environment = new TaskEnvironment(
                 ref(run),
                 callbacks,
                 new TaskEnvironment.Controller(
@@ -36,11 +36,11 @@ public final class StepTasks {
                         () -> GreyReleaseConfiguration.get().services(),
                         () -> GreyReleaseConfiguration.get().registries(),
                         ReleaseManager.get().scheduler(),
-                        ReleaseManager.get().news(),
+                        ReleaseManager.get().notifier(),
                         ReleaseManager.get().managedReleases()));
         return new TaskRunner(
                 task,
-                host,
+                environment,
                 (namespace, clusters, pushes) -> FoldersAbove.problems(run.getParent(), namespace, clusters, pushes));
     }
 

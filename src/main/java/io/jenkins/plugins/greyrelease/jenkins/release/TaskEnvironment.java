@@ -49,7 +49,7 @@ final class TaskEnvironment implements StepEnvironment {
             Supplier<ExternalServices> services,
             Supplier<Registries> registries,
             Scheduler scheduler,
-            RunNotifier news,
+            RunNotifier notifier,
             ManagedReleases releases) {}
 
     TaskEnvironment(RunRef run, RunCallbacks callbacks, Controller controller) {
@@ -79,8 +79,8 @@ final class TaskEnvironment implements StepEnvironment {
     }
 
     @Override
-    public RunNotifier news() {
-        return controller.news();
+    public RunNotifier notifier() {
+        return controller.notifier();
     }
 
     @Override
@@ -109,14 +109,14 @@ final class TaskEnvironment implements StepEnvironment {
     }
 
     @Override
-    public Optional<Release> surrounding() {
+    public Optional<Release> enclosingRelease() {
         return batch().flatMap(batch -> controller.releases().release(run.id(), batch.release()));
     }
 
     @Override
-    public CompletableFuture<Release> awaitSurrounding() {
-        return batch().map(batch -> controller.releases().underWay(run.id(), batch.release()))
-                .orElseGet(StepEnvironment.super::awaitSurrounding);
+    public CompletableFuture<Release> awaitEnclosingRelease() {
+        return batch().map(batch -> controller.releases().awaitCheck(run.id(), batch.release()))
+                .orElseGet(StepEnvironment.super::awaitEnclosingRelease);
     }
 
     @Override

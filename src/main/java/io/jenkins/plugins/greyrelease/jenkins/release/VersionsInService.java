@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  */
 public record VersionsInService(List<Place> places, List<String> released) {
     /** Above this limit, the least recently released entries are dropped. */
-    private static final int MOST = 1000;
+    private static final int MAX_PLACES = 1000;
 
     public VersionsInService {
         places = places == null ? List.of() : List.copyOf(places);
@@ -76,33 +76,33 @@ public record VersionsInService(List<Place> places, List<String> released) {
      * @param revisions the checkouts of the release's run; empty if they do not identify the image's source
      */
     VersionsInService after(SavedUndertaking ended, Map<String, Object> result, List<Revision> revisions) {
-        VersionsInService known = this;
+        VersionsInService updated = this;
         if (result.get("clusters") instanceof List<?> clusters) {
             for (Object each : clusters) {
                 if (each instanceof Map<?, ?> cluster) {
-                    known = known.after(ended, result, cluster, revisions);
+                    updated = updated.after(ended, result, cluster, revisions);
                 }
             }
         }
-        if (ended.isRollback() || known.equals(this)) {
-            return known;
+        if (ended.isRollback() || updated.equals(this)) {
+            return updated;
         }
         Stream<String> apps = Stream.concat(released.stream(), Stream.of(ended.namespace + "/" + ended.app));
-        return new VersionsInService(known.places, apps.distinct().toList());
+        return new VersionsInService(updated.places, apps.distinct().toList());
     }
 
     private VersionsInService after(
             SavedUndertaking ended, Map<String, Object> result, Map<?, ?> cluster, List<Revision> revisions) {
         String name = text(cluster.get("cluster"));
         String release = text(result.get("release"));
-        Place fresh = new Place(
+        Place newEntry = new Place(
                 ended.app, ended.namespace, name, "", release, ended.run, ended.ended, "", List.of(), Message.NONE);
-        Place before = places.stream().filter(fresh::sameAs).findFirst().orElse(null);
+        Place before = places.stream().filter(newEntry::sameAs).findFirst().orElse(null);
         if (before != null && before.at().compareTo(ended.ended) > 0) {
             return this;
         }
         String old = before == null ? "" : before.image();
-        List<Revision> made = before == null ? List.of() : before.revisions();
+        List<Revision> oldRevisions = before == null ? List.of() : before.revisions();
         boolean skipped = text(cluster.get("ended")).equals("unreachable")
                 && List.of("refused", "released").contains(text(result.get("outcome")));
         if (skipped) {
@@ -113,14 +113,14 @@ public record VersionsInService(List<Place> places, List<String> released) {
             case "new" ->
                 ended.isRollback()
                         ? with(
-                                fresh,
+                                newEntry,
                                 text(result.get("image")),
                                 Message.of("status.version-restored", "an earlier version, brought back"),
                                 List.of())
-                        : with(fresh, text(result.get("image")), Message.NONE, joined(made, revisions));
+                        : with(newEntry, text(result.get("image")), Message.NONE, merge(oldRevisions, revisions));
             case "old" ->
                 with(
-                        fresh,
+                        newEntry,
                         old,
                         old.isEmpty()
                                 ? Message.of(
@@ -128,16 +128,16 @@ public record VersionsInService(List<Place> places, List<String> released) {
                                         "release {0} was rolled back: as before it",
                                         release)
                                 : Message.of("status.version-rolled-back", "release {0} was rolled back", release),
-                        made);
+                        oldRevisions);
             case "paused", "unreachable" ->
                 with(
-                        fresh,
+                        newEntry,
                         old,
                         Message.of(
                                 "status.version-open",
                                 "release {0} was left open here: part of the pods may be of another version",
                                 release),
-                        made);
+                        oldRevisions);
             default -> this;
         };
     }
@@ -146,7 +146,7 @@ public record VersionsInService(List<Place> places, List<String> released) {
      * Returns the new revisions, and keeps the previous revision of any source that this run did not check out, such as
      * a library that Jenkins has cached.
      */
-    private static List<Revision> joined(List<Revision> before, List<Revision> now) {
+    private static List<Revision> merge(List<Revision> before, List<Revision> now) {
         if (now.isEmpty()) {
             return now;
         }
@@ -179,7 +179,7 @@ public record VersionsInService(List<Place> places, List<String> released) {
         } else {
             all.add(now);
         }
-        if (all.size() > MOST) {
+        if (all.size() > MAX_PLACES) {
             all.stream().min((a, b) -> a.at().compareTo(b.at())).ifPresent(all::remove);
         }
         return new VersionsInService(all, released);

@@ -21,12 +21,12 @@ public final class WorkspaceFiles {
      * Reads a file. Blocks.
      *
      * @param workspace null if there is none
-     * @param without the hint appended to "cannot be read without a workspace: "
+     * @param noWorkspaceHint the hint appended to "cannot be read without a workspace: "
      * @throws RefusedException with a message for the user if the file cannot be read or is too large
      */
-    public static String read(FilePath workspace, String path, String without) {
+    public static String read(FilePath workspace, String path, String noWorkspaceHint) {
         if (workspace == null) {
-            throw new RefusedException("'" + path + "' cannot be read without a workspace: " + without);
+            throw new RefusedException("'" + path + "' cannot be read without a workspace: " + noWorkspaceHint);
         }
         try {
             FilePath file = workspace.child(path);
@@ -45,12 +45,12 @@ public final class WorkspaceFiles {
      * Writes a file and creates its parent directories. Blocks.
      *
      * @param workspace null if there is none
-     * @param without as for {@link #read}
+     * @param noWorkspaceHint as for {@link #read}
      * @throws RefusedException with a message for the user if the file cannot be written
      */
-    public static void write(FilePath workspace, String path, String text, String without) {
+    public static void write(FilePath workspace, String path, String text, String noWorkspaceHint) {
         if (workspace == null) {
-            throw new RefusedException("'" + path + "' cannot be written without a workspace: " + without);
+            throw new RefusedException("'" + path + "' cannot be written without a workspace: " + noWorkspaceHint);
         }
         try {
             workspace.child(path).write(text, StandardCharsets.UTF_8.name());
@@ -63,12 +63,12 @@ public final class WorkspaceFiles {
      * Reads a directory or a single file as ConfigMap data. Blocks.
      *
      * @param workspace null if there is none
-     * @param without as for {@link #read}
+     * @param noWorkspaceHint as for {@link #read}
      * @throws RefusedException with a message for the user if the files cannot be read
      */
-    public static ConfigFiles config(FilePath workspace, String path, String without) {
+    public static ConfigFiles config(FilePath workspace, String path, String noWorkspaceHint) {
         if (workspace == null) {
-            throw new RefusedException("'" + path + "' cannot be read without a workspace: " + without);
+            throw new RefusedException("'" + path + "' cannot be read without a workspace: " + noWorkspaceHint);
         }
         try {
             if (!workspace.child(path).exists()) {
@@ -95,7 +95,7 @@ public final class WorkspaceFiles {
     /** @throws RefusedException if the content is too large or is not text */
     static String text(String path, InputStream in) throws IOException {
         try {
-            return TextDecoder.read(in, Manifests.BIGGEST);
+            return TextDecoder.read(in, Manifests.MAX_BYTES);
         } catch (TextDecoder.EncodingException e) {
             throw new RefusedException("'" + path + "' " + e.getMessage());
         }

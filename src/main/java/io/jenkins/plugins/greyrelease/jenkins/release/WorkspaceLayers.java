@@ -30,8 +30,8 @@ public final class WorkspaceLayers implements Layers {
     private final MadeLayers made;
     private final Consumer<String> log;
 
-    private WorkspaceLayers(FilePath folder, MadeLayers made, Consumer<String> log) {
-        this.folder = folder;
+    private WorkspaceLayers(FilePath directory, MadeLayers made, Consumer<String> log) {
+        this.folder = directory;
         this.made = made;
         this.log = log;
     }
@@ -42,29 +42,30 @@ public final class WorkspaceLayers implements Layers {
      * @param workspace null if there is none
      * @param step identifies the step among those that share the workspace; files that it left before a Jenkins restart
      *     are deleted
-     * @param without the hint to add to the error if there is no workspace
+     * @param noWorkspaceHint the hint to add to the error if there is no workspace
      * @param log called if files cannot be deleted
      * @throws RefusedException if there is no workspace
      * @throws CompletionException caused by a file or agent error
      */
-    public static Layers make(FilePath workspace, LayerOrder order, String step, String without, Consumer<String> log) {
+    public static Layers make(
+            FilePath workspace, LayerOrder order, String step, String noWorkspaceHint, Consumer<String> log) {
         if (workspace == null) {
-            throw new RefusedException("an image cannot be built without a workspace: " + without);
+            throw new RefusedException("an image cannot be built without a workspace: " + noWorkspaceHint);
         }
         try {
-            FilePath beside = WorkspaceList.tempDir(workspace);
-            beside.mkdirs();
+            FilePath tempDir = WorkspaceList.tempDir(workspace);
+            tempDir.mkdirs();
             String name = "grey-layers-" + step;
-            for (FilePath each : beside.listDirectories()) {
+            for (FilePath each : tempDir.listDirectories()) {
                 if (each.getName().startsWith(name + ".")) {
                     delete(each, log);
                 }
             }
-            FilePath folder = beside.createTempDir(name, null);
+            FilePath directory = tempDir.createTempDir(name, null);
             try {
-                return new WorkspaceLayers(folder, workspace.act(new Making(order, folder.getRemote())), log);
+                return new WorkspaceLayers(directory, workspace.act(new Making(order, directory.getRemote())), log);
             } catch (IOException | InterruptedException | RuntimeException e) {
-                delete(folder, log);
+                delete(directory, log);
                 throw e;
             }
         } catch (IOException e) {
@@ -76,10 +77,10 @@ public final class WorkspaceLayers implements Layers {
     }
 
     /** Runs {@link #make} on a thread that may block. */
-    public static CompletableFuture<Layers> begin(
-            FilePath workspace, LayerOrder order, String step, String without, Consumer<String> log) {
+    public static CompletableFuture<Layers> makeAsync(
+            FilePath workspace, LayerOrder order, String step, String noWorkspaceHint, Consumer<String> log) {
         return CompletableFuture.supplyAsync(
-                () -> make(workspace, order, step, without, log), Computer.threadPoolForRemoting);
+                () -> make(workspace, order, step, noWorkspaceHint, log), Computer.threadPoolForRemoting);
     }
 
     @Override
@@ -107,14 +108,14 @@ public final class WorkspaceLayers implements Layers {
         Computer.threadPoolForRemoting.execute(() -> delete(folder, log));
     }
 
-    private static void delete(FilePath folder, Consumer<String> log) {
+    private static void delete(FilePath directory, Consumer<String> log) {
         try {
-            folder.deleteRecursive();
+            directory.deleteRecursive();
         } catch (IOException e) {
-            log.accept("the folder " + folder.getRemote() + " with the layers is left behind: " + e);
+            log.accept("the folder " + directory.getRemote() + " with the layers is left behind: " + e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            log.accept("the folder " + folder.getRemote() + " with the layers is left behind");
+            log.accept("the folder " + directory.getRemote() + " with the layers is left behind");
         }
     }
 

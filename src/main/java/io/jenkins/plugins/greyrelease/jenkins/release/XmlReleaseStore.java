@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  */
 final class XmlReleaseStore implements ManagedReleaseStore {
     private static final Logger LOGGER = Logger.getLogger(XmlReleaseStore.class.getName());
-    private static final String ENDING = ".xml";
+    private static final String EXTENSION = ".xml";
 
     private final File directory;
     private final Function<String, Optional<File>> runDirectory;
@@ -41,14 +41,14 @@ final class XmlReleaseStore implements ManagedReleaseStore {
     @Override
     public void save(SavedUndertaking managed) {
         try {
-            File open = new File(directory, managed.id + ENDING);
+            File open = new File(directory, managed.id + EXTENSION);
             if (managed.ended == null) {
                 new XmlFile(open).write(managed);
                 return;
             }
             Optional<File> run = runDirectory.apply(managed.run);
             if (run.isPresent()) {
-                new XmlFile(new File(ofRun(run.get()), managed.id + ENDING)).write(managed);
+                new XmlFile(new File(ofRun(run.get()), managed.id + EXTENSION)).write(managed);
             } else {
                 LOGGER.log(Level.INFO, "Release {0} of {1} ended after its run {2} was deleted: {3} {4}", new Object[] {
                     managed.release, managed.app, managed.run, managed.status, managed.message
@@ -56,7 +56,7 @@ final class XmlReleaseStore implements ManagedReleaseStore {
             }
             if (open.exists()) {
                 // only on the first write after the end; later writes only record that the run was notified
-                ledger.note(managed);
+                ledger.recordEnd(managed);
                 new XmlFile(open).delete();
             }
         } catch (IOException e) {
@@ -66,7 +66,7 @@ final class XmlReleaseStore implements ManagedReleaseStore {
     }
 
     @Override
-    public TimelineRecorder.Archive drawing(SavedUndertaking managed) {
+    public TimelineRecorder.Archive timelineArchive(SavedUndertaking managed) {
         return new HistoryFile(() ->
                 runDirectory.apply(managed.run).map(run -> ofRun(run).toPath().resolve(managed.id + ".json")));
     }
@@ -109,7 +109,7 @@ final class XmlReleaseStore implements ManagedReleaseStore {
 
     /** Logs unreadable files and leaves them in place. */
     private static List<SavedUndertaking> read(File directory) {
-        File[] files = directory.listFiles((dir, name) -> name.endsWith(ENDING));
+        File[] files = directory.listFiles((dir, name) -> name.endsWith(EXTENSION));
         List<SavedUndertaking> all = new ArrayList<>();
         for (File file : files == null ? new File[0] : files) {
             try {

@@ -31,7 +31,7 @@ import org.jenkinsci.plugins.workflow.steps.StepExecution;
  */
 final class ApprovalExecution extends StepExecution {
     private static final long serialVersionUID = 1L;
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration RESUME_TIMEOUT = Duration.ofMinutes(1);
 
     private final LinkedHashMap<String, Object> arguments;
     private final String id;
@@ -60,11 +60,11 @@ final class ApprovalExecution extends StepExecution {
         Map<String, Object> arguments =
                 JobDefaults.under(context.get(Run.class).getParent(), step.spec(), step.arguments());
         ManualApprovalArgs args = GreyStep.read(arguments, ManualApprovalArgs::from);
-        refuseWhatCannotBe(args);
+        validate(args);
         return new ApprovalExecution(context, arguments, RunApproval.id(context));
     }
 
-    private static void refuseWhatCannotBe(ManualApprovalArgs args) throws AbortException {
+    private static void validate(ManualApprovalArgs args) throws AbortException {
         Problems problems = new Problems();
         boolean anonymous = !Jenkins.get().isUseSecurity();
         if (anonymous && args.rules().quorum() > 1) {
@@ -74,9 +74,9 @@ final class ApprovalExecution extends StepExecution {
         if (anonymous && args.rules().separateDuties()) {
             problems.bad("separateDuties", true, "must be false: nobody logs in to this Jenkins");
         }
-        args.ticket().ifPresent(ticket -> ApprovalTickets.objection(
+        args.ticket().ifPresent(ticket -> ApprovalTickets.validate(
                         args, GreyReleaseConfiguration.get().services())
-                .ifPresent(why -> problems.bad("issue", ticket.issue(), why)));
+                .ifPresent(reason -> problems.bad("issue", ticket.issue(), reason)));
         GreyStep.read(Map.of(), none -> {
             problems.throwIfAny("manualApproval");
             return null;
@@ -85,7 +85,7 @@ final class ApprovalExecution extends StepExecution {
 
     @Override
     public boolean start() {
-        Computer.threadPoolForRemoting.execute(this::attend);
+        Computer.threadPoolForRemoting.execute(this::startApproval);
         return false;
     }
 
@@ -97,10 +97,10 @@ final class ApprovalExecution extends StepExecution {
     @Override
     public void onResume() {
         shown = briefing == null ? null : Message.load(briefingMessages, briefing);
-        CompletableFuture<Object> back = new CompletableFuture<>();
-        back.whenComplete((release, none) -> Computer.threadPoolForRemoting.execute(this::attend));
+        CompletableFuture<Object> ready = new CompletableFuture<>();
+        ready.whenComplete((release, none) -> Computer.threadPoolForRemoting.execute(this::startApproval));
         if (shown != null) {
-            back.complete(shown);
+            ready.complete(shown);
             return;
         }
         Computer.threadPoolForRemoting.execute(() -> {
@@ -109,16 +109,16 @@ final class ApprovalExecution extends StepExecution {
                 String release = ApprovalsAction.kept(run, id)
                         .map(kept -> kept.ballot().release())
                         .orElse("");
-                ReleaseManager.get().scheduler().after(PATIENCE, () -> back.complete(run));
-                ReleaseManager.get().underWay(run, release).whenComplete((found, none) -> back.complete(run));
+                ReleaseManager.get().scheduler().after(RESUME_TIMEOUT, () -> ready.complete(run));
+                ReleaseManager.get().awaitCheck(run, release).whenComplete((found, none) -> ready.complete(run));
             } catch (IOException | InterruptedException | RuntimeException e) {
-                back.completeExceptionally(e);
+                ready.completeExceptionally(e);
             }
         });
     }
 
     /** Saves the voters' summary with the pipeline. */
-    private void briefed(List<Message> messages) {
+    private void storeBriefing(List<Message> messages) {
         List<String> lines = Message.texts(messages);
         if (!lines.equals(briefing)) {
             briefingMessages = Message.store(messages);
@@ -127,10 +127,10 @@ final class ApprovalExecution extends StepExecution {
         }
     }
 
-    private void attend() {
+    private void startApproval() {
         try {
             RunApproval approval =
-                    RunApproval.of(getContext(), id, ManualApprovalArgs.from(arguments), shown, this::briefed);
+                    RunApproval.of(getContext(), id, ManualApprovalArgs.from(arguments), shown, this::storeBriefing);
             waiting = approval;
             approval.start().whenComplete(this::ended);
             if (stopped != null) {
@@ -141,9 +141,9 @@ final class ApprovalExecution extends StepExecution {
         }
     }
 
-    private void ended(StepOutcome outcome, Throwable broken) {
-        if (broken != null) {
-            getContext().onFailure(broken);
+    private void ended(StepOutcome outcome, Throwable failure) {
+        if (failure != null) {
+            getContext().onFailure(failure);
         } else {
             new PipelineStepContext(getContext(), "manualApproval").finish(outcome, null, stopped);
         }
@@ -162,6 +162,6 @@ final class ApprovalExecution extends StepExecution {
     @Override
     public String getStatus() {
         RunApproval approval = waiting;
-        return approval == null ? "about to ask" : "waiting for approval, " + approval.words();
+        return approval == null ? "about to ask" : "waiting for approval, " + approval.describe();
     }
 }

@@ -70,43 +70,43 @@ final class ErrandExecution extends StepExecution {
             return ReleaseExecution.of(
                     StepCatalog.CANARY_BATCH, task.canaryBatch().get(), context);
         }
-        Optional<String> idle = step.spec().idleBlock(context.hasBody(), task);
-        if (idle.isPresent()) {
-            throw new AbortException(idle.get());
+        Optional<String> unusedBlockError = step.spec().unusedBlockError(context.hasBody(), task);
+        if (unusedBlockError.isPresent()) {
+            throw new AbortException(unusedBlockError.get());
         }
         Optional<String> forbidden =
                 task.runsCommands() ? CommandRight.problem(context.get(Run.class)) : Optional.empty();
         if (forbidden.isPresent()) {
             throw new AbortException(step.spec().name() + ": " + forbidden.get());
         }
-        GreyStep.needBlock(step.spec(), context.hasBody());
+        GreyStep.requireBlock(step.spec(), context.hasBody());
         return new ErrandExecution(context, step.spec().name(), arguments);
     }
 
     @Override
     public boolean start() throws Exception {
-        begin();
+        startTask();
         return false;
     }
 
     @Override
     public void onResume() {
         try {
-            begin();
+            startTask();
         } catch (IOException | InterruptedException | RuntimeException e) {
             getContext().onFailure(e);
         }
     }
 
-    private void begin() throws IOException, InterruptedException {
-        TaskRunner begins = StepTasks.of(
+    private void startTask() throws IOException, InterruptedException {
+        TaskRunner newRunner = StepTasks.of(
                 getContext().get(Run.class), StepCatalog.named(step).orElseThrow(), arguments, new Lent());
-        work = begins;
+        work = newRunner;
         if (stopped != null) {
-            begins.stop(Interrupted.words(stopped));
+            newRunner.stop(Interrupted.describe(stopped));
         }
         ReleaseManager manager = ReleaseManager.get();
-        begins.start().thenAccept(end -> {
+        newRunner.start().thenAccept(end -> {
             // The shutdown itself may have caused a failure. The task runs again after the restart.
             if (end.status() == StepOutcome.Status.SUCCESS || !manager.isShuttingDown()) {
                 block.whenIdle(() -> finish(end));
@@ -115,7 +115,7 @@ final class ErrandExecution extends StepExecution {
     }
 
     private void finish(StepOutcome outcome) {
-        surroundings().finishTask(outcome, block.failure().orElse(null), stopped);
+        pipeline().finishTask(outcome, block.failure().orElse(null), stopped);
     }
 
     /**
@@ -138,19 +138,19 @@ final class ErrandExecution extends StepExecution {
     @Override
     public void stop(Throwable cause) {
         stopped = cause;
-        TaskRunner under = work;
-        if (under != null) {
-            under.stop(Interrupted.words(cause));
+        TaskRunner current = work;
+        if (current != null) {
+            current.stop(Interrupted.describe(cause));
         }
     }
 
     @Override
     public String getStatus() {
-        TaskRunner under = work;
-        return under == null ? "about to begin" : under.status();
+        TaskRunner current = work;
+        return current == null ? "about to begin" : current.status();
     }
 
-    private PipelineStepContext surroundings() {
+    private PipelineStepContext pipeline() {
         return new PipelineStepContext(getContext(), step);
     }
 
@@ -158,42 +158,42 @@ final class ErrandExecution extends StepExecution {
     private final class Lent implements RunCallbacks {
         @Override
         public void log(String line) {
-            surroundings().log(arguments, line);
+            pipeline().log(arguments, line);
         }
 
         @Override
         public CompletableFuture<String> readFile(String path) {
-            return surroundings().readFile(path);
+            return pipeline().readFile(path);
         }
 
         @Override
         public CompletableFuture<Void> writeFile(String path, String text) {
-            return surroundings().writeFile(path, text);
+            return pipeline().writeFile(path, text);
         }
 
         @Override
         public CompletableFuture<Layers> layers(LayerOrder order) {
-            return surroundings().layers(order);
+            return pipeline().layers(order);
         }
 
         @Override
         public void moves(List<MoveProgress> moves) {
-            surroundings().show(moves);
+            pipeline().show(moves);
         }
 
         @Override
         public Optional<BuildMark> buildMark() {
-            return surroundings().buildMark();
+            return pipeline().buildMark();
         }
 
         @Override
         public Optional<EnclosingBatch> batch() {
-            return surroundings().batch();
+            return pipeline().batch();
         }
 
         @Override
         public Optional<String> agent() {
-            return surroundings().agent();
+            return pipeline().agent();
         }
 
         @Override
@@ -201,7 +201,7 @@ final class ErrandExecution extends StepExecution {
             CompletableFuture<StepOutcome> answer = new CompletableFuture<>();
             Computer.threadPoolForRemoting.execute(() -> {
                 try {
-                    Futures.pass(asked(message, answer).start(), answer);
+                    Futures.pass(createApproval(message, answer).start(), answer);
                 } catch (IOException | InterruptedException | RuntimeException e) {
                     answer.completeExceptionally(e);
                 }
@@ -210,7 +210,7 @@ final class ErrandExecution extends StepExecution {
         }
 
         /** Stores the summary so that voters see the same text after a restart. */
-        private void briefed(List<Message> lines) {
+        private void storeBriefing(List<Message> lines) {
             String text = String.join("\n", Message.texts(lines));
             if (kept(BRIEFING).filter(text::equals).isEmpty()) {
                 keep(BRIEFING_MESSAGES, Message.store(lines));
@@ -218,7 +218,7 @@ final class ErrandExecution extends StepExecution {
             }
         }
 
-        private RunApproval asked(String message, CompletableFuture<?> answer)
+        private RunApproval createApproval(String message, CompletableFuture<?> answer)
                 throws IOException, InterruptedException {
             Map<String, Object> given = JobDefaults.under(
                     getContext().get(Run.class).getParent(), StepCatalog.MANUAL_APPROVAL, Map.of("message", message));
@@ -231,8 +231,8 @@ final class ErrandExecution extends StepExecution {
                                     kept(BRIEFING_MESSAGES).orElse(null),
                                     text.lines().toList()))
                             .orElse(null),
-                    this::briefed);
-            answer.whenComplete((said, broken) -> {
+                    this::storeBriefing);
+            answer.whenComplete((outcome, failure) -> {
                 if (answer.isCancelled()) {
                     Computer.threadPoolForRemoting.execute(
                             () -> approval.withdraw(Message.of("briefing.step-stopped", "the step was stopped")));
@@ -253,7 +253,7 @@ final class ErrandExecution extends StepExecution {
             synchronized (notes) {
                 notes.put(name, text);
             }
-            return surroundings().save();
+            return pipeline().save();
         }
 
         @Override
@@ -263,7 +263,7 @@ final class ErrandExecution extends StepExecution {
 
         @Override
         public CompletableFuture<Verdict> block(Map<String, String> environment, String label) {
-            return block.run(surroundings()::body, environment, label);
+            return block.run(pipeline()::body, environment, label);
         }
 
         @Override

@@ -50,7 +50,7 @@ final class FormValues {
      * a real value is kept, because omitting the namespace {@code default} would select the job's default instead.
      */
     private static boolean meansNotGiven(Parameter<?> parameter, String text) {
-        return text.equals(parameter.otherwise())
+        return text.equals(parameter.defaultDescription())
                 && (text.contains(" ")
                         || Set.of("false", "none", "all", "always").contains(text));
     }
@@ -106,11 +106,11 @@ final class FormValues {
             return list(text, false);
         }
         // podExec passes a string to the container's shell, but an image needs separate arguments.
-        return spec.equals(PodExecArgs.SPEC) ? text : words(text);
+        return spec.equals(PodExecArgs.SPEC) ? text : splitArguments(text);
     }
 
     /** Splits at spaces outside quotes, and removes the quotes. */
-    private static List<String> words(String text) {
+    private static List<String> splitArguments(String text) {
         List<String> words = new ArrayList<>();
         StringBuilder word = new StringBuilder();
         Matcher part = WORD_PART.matcher(text + " ");
@@ -143,7 +143,7 @@ final class FormValues {
     }
 
     /** Formats an argument for a form, so that saving the form unchanged preserves its meaning. */
-    static String shown(StepSpec spec, String name, Object value) {
+    static String format(StepSpec spec, String name, Object value) {
         if (value == null) {
             return "";
         }
@@ -152,7 +152,7 @@ final class FormValues {
         if (isTexts
                 && value instanceof String text
                 && !of(spec, parameter, text).equals(text)) {
-            return shown(spec, name, List.of(text));
+            return format(spec, name, List.of(text));
         }
         if (value instanceof List<?> list) {
             String plain = list.stream().map(String::valueOf).collect(Collectors.joining(", "));

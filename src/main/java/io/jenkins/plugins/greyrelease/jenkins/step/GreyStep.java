@@ -89,7 +89,7 @@ public abstract class GreyStep extends Step {
     }
 
     /** @throws AbortException if the step requires a block and has none */
-    static void needBlock(StepSpec spec, boolean hasBlock) throws AbortException {
+    static void requireBlock(StepSpec spec, boolean hasBlock) throws AbortException {
         if (spec.needsBlock() && !hasBlock) {
             throw new AbortException(spec.name() + " needs a block { … } and has none. Add one after its arguments;"
                     + " it may be empty: " + spec.name() + "(…) { }. Nothing was changed");

@@ -100,8 +100,8 @@ public abstract class GreyStepDescriptor extends StepDescriptor implements Custo
      */
     @Override
     public final String argumentsToString(Map<String, Object> arguments) {
-        return spec.sole().map(arguments::get).orElse(null) instanceof String told
-                ? told
+        return spec.sole().map(arguments::get).orElse(null) instanceof String label
+                ? label
                 : super.argumentsToString(arguments);
     }
 
@@ -116,7 +116,7 @@ public abstract class GreyStepDescriptor extends StepDescriptor implements Custo
 
     /** Formats an argument for the form. Empty if the step is null. */
     public final String shown(GreyStep step, String name) {
-        return step == null ? "" : FormValues.shown(spec, name, step.given(name));
+        return step == null ? "" : FormValues.format(spec, name, step.given(name));
     }
 
     /**

@@ -31,7 +31,7 @@ final class Interrupted extends CauseOfInterruption {
     }
 
     /** Describes the cause of an interruption, for use after "stopped by". */
-    static String words(Throwable cause) {
+    static String describe(Throwable cause) {
         return cause instanceof FlowInterruptedException interrupted
                 ? InterruptionCauses.words(interrupted.getCauses(), message(cause))
                 : message(cause);

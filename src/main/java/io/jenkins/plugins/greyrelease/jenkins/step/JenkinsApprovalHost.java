@@ -42,7 +42,7 @@ import org.jenkinsci.plugins.workflow.steps.StepContext;
  * The environment of an approval in Jenkins: the run's log and inputs, the user directory, and storage for the record.
  */
 final class JenkinsApprovalHost implements ApprovalHost {
-    private static final Duration AGAIN = Duration.ofSeconds(30);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(30);
 
     private final PipelineStepContext surroundings;
     private final Run<?, ?> run;
@@ -55,18 +55,18 @@ final class JenkinsApprovalHost implements ApprovalHost {
     private ApprovalRun approval;
 
     /**
-     * @param shown the voters' summary from before a restart, or null if there is none
-     * @param keeper stores the voters' summary
+     * @param restoredBriefing the voters' summary from before a restart, or null if there is none
+     * @param briefingStore stores the voters' summary
      */
     JenkinsApprovalHost(
             StepContext context,
             Run<?, ?> run,
             ApproverDirectory people,
             Approval record,
-            List<Message> shown,
-            Consumer<List<Message>> keeper) {
-        this.shown = shown;
-        this.keeper = keeper;
+            List<Message> restoredBriefing,
+            Consumer<List<Message>> briefingStore) {
+        this.shown = restoredBriefing;
+        this.keeper = briefingStore;
         this.surroundings = new PipelineStepContext(context, "manualApproval");
         this.run = run;
         this.people = people;
@@ -75,8 +75,8 @@ final class JenkinsApprovalHost implements ApprovalHost {
     }
 
     /** Sets the receiver of votes. Call this once, before any vote is requested. */
-    void votes(ApprovalRun taker) {
-        approval = taker;
+    void setVoteReceiver(ApprovalRun receiver) {
+        approval = receiver;
     }
 
     @Override
@@ -91,12 +91,12 @@ final class JenkinsApprovalHost implements ApprovalHost {
 
     /** Votes are counted on a separate thread, because lookups in the security realm can be slow. */
     @Override
-    public Executor counting() {
+    public Executor countingExecutor() {
         return Computer.threadPoolForRemoting;
     }
 
     @Override
-    public ApproverDirectory people() {
+    public ApproverDirectory directory() {
         return people;
     }
 
@@ -128,9 +128,9 @@ final class JenkinsApprovalHost implements ApprovalHost {
     }
 
     /** Shows a short form of the question while the details are still being collected. */
-    void showSoon(VoteRequest question) {
+    void showPreliminary(VoteRequest question) {
         try {
-            rounds.showSoon(question, answer -> vote(answer, question));
+            rounds.showPreliminary(question, answer -> vote(answer, question));
         } catch (IOException | TimeoutException e) {
             log("cannot be asked on Jenkins' pages at once: " + e);
         } catch (InterruptedException e) {
@@ -140,16 +140,16 @@ final class JenkinsApprovalHost implements ApprovalHost {
 
     @Override
     public void show(VoteRequest question) {
-        CompletableFuture<Release> underWay = ReleaseManager.get().underWay(run, ballot.release());
-        if (!ballot.ofRelease() || underWay.isDone() && !underWay.isCompletedExceptionally()) {
+        CompletableFuture<Release> checkStarted = ReleaseManager.get().awaitCheck(run, ballot.release());
+        if (!ballot.ofRelease() || checkStarted.isDone() && !checkStarted.isCompletedExceptionally()) {
             // the batch's results are available in this process only once its check has started
             keeper.accept(briefing());
         }
         try {
             rounds.show(question, answer -> vote(answer, question));
         } catch (IOException | TimeoutException e) {
-            log("cannot be asked on Jenkins' pages now, tried again in " + AGAIN.toSeconds() + " s: " + e);
-            scheduler().after(AGAIN, () -> counting().execute(() -> show(question)));
+            log("cannot be asked on Jenkins' pages now, tried again in " + RETRY_INTERVAL.toSeconds() + " s: " + e);
+            scheduler().after(RETRY_INTERVAL, () -> countingExecutor().execute(() -> show(question)));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -183,19 +183,19 @@ final class JenkinsApprovalHost implements ApprovalHost {
     }
 
     @Override
-    public void kept(Approval record, List<Approval.Note> news) {
-        ApprovalNotices.noted(StepTasks.ref(run), record, news)
-                .forEach(ReleaseManager.get().news()::hear);
+    public void store(Approval record, List<Approval.Note> newNotes) {
+        ApprovalNotices.noted(StepTasks.ref(run), record, newNotes)
+                .forEach(ReleaseManager.get().notifier()::onNotice);
         try {
             ApprovalsAction.keep(run, record);
         } catch (IOException e) {
             log("the record of the approval was not written to disk, and is tried again with the next vote: " + e);
         }
         if (record.ballot().ofRelease()) {
-            Release.ApprovalNote note = ApprovalNotes.note(record, news);
+            Release.ApprovalNote note = ApprovalNotes.note(record, newNotes);
             // after a restart, votes may arrive before the release has resumed
-            noted = noted.handle((before, failure) -> ReleaseManager.get().underWay(run, ballot.release()))
-                    .thenCompose(underWay -> underWay)
+            noted = noted.handle((before, failure) -> ReleaseManager.get().awaitCheck(run, ballot.release()))
+                    .thenCompose(checkStarted -> checkStarted)
                     .thenAccept(release -> release.approval(note));
         }
     }

@@ -206,10 +206,10 @@ record PipelineStepContext(StepContext context, String step) {
                     }
 
                     @Override
-                    public void onFailure(Throwable why) {
+                    public void onFailure(Throwable cause) {
                         LOGGER.log(
                                 Level.WARNING,
-                                why,
+                                cause,
                                 () -> "What " + step + " has to know after a restart of Jenkins"
                                         + " could not be saved in " + context);
                         done.complete(null);
@@ -245,8 +245,8 @@ record PipelineStepContext(StepContext context, String step) {
                 unstable(message);
                 context.onSuccess(outcome.returned());
             }
-            case FAILURE -> context.onFailure(thrown(message, false, fromBlock, stopped));
-            case ABORTED -> context.onFailure(thrown(message, true, fromBlock, stopped));
+            case FAILURE -> context.onFailure(failureFor(message, false, fromBlock, stopped));
+            case ABORTED -> context.onFailure(failureFor(message, true, fromBlock, stopped));
             case REFUSED, OPEN -> context.onFailure(new AbortException(message));
         }
     }
@@ -258,7 +258,7 @@ record PipelineStepContext(StepContext context, String step) {
     void finishTask(StepOutcome outcome, Throwable fromBlock, Throwable stopped) {
         boolean isAborted = outcome.status() == StepOutcome.Status.ABORTED;
         if ((isAborted || outcome.status() == StepOutcome.Status.FAILURE)
-                && foreign(isAborted, fromBlock, stopped).isPresent()) {
+                && externalCause(isAborted, fromBlock, stopped).isPresent()) {
             log(step + ": " + outcome.message());
         }
         finish(outcome, fromBlock, stopped);
@@ -290,15 +290,15 @@ record PipelineStepContext(StepContext context, String step) {
     }
 
     /** Returns the exception to end the step with. If the block caused the end, this is the block's own exception. */
-    private static Throwable thrown(String message, boolean aborted, Throwable fromBlock, Throwable stopped) {
-        return foreign(aborted, fromBlock, stopped)
+    private static Throwable failureFor(String message, boolean aborted, Throwable fromBlock, Throwable stopped) {
+        return externalCause(aborted, fromBlock, stopped)
                 .orElseGet(() -> aborted
                         ? new FlowInterruptedException(Result.ABORTED, true, new Interrupted(message))
                         : new AbortException(message));
     }
 
     /** Returns the exception from the block or Jenkins that ended the step. Empty if the step ended by itself. */
-    private static Optional<Throwable> foreign(boolean aborted, Throwable fromBlock, Throwable stopped) {
+    private static Optional<Throwable> externalCause(boolean aborted, Throwable fromBlock, Throwable stopped) {
         if (fromBlock != null && fromBlock instanceof FlowInterruptedException == aborted) {
             return Optional.of(fromBlock);
         }

@@ -50,7 +50,7 @@ final class ReleaseExecution extends StepExecution {
     static ReleaseExecution of(GreyStep step, StepContext context) throws IOException, InterruptedException {
         Map<String, Object> arguments =
                 JobDefaults.under(context.get(Run.class).getParent(), step.spec(), step.arguments());
-        GreyStep.needBlock(step.spec(), context.hasBody());
+        GreyStep.requireBlock(step.spec(), context.hasBody());
         return of(step.spec(), arguments, context);
     }
 
@@ -63,29 +63,30 @@ final class ReleaseExecution extends StepExecution {
 
     @Override
     public boolean start() throws Exception {
-        attend();
+        startOrAttach();
         return false;
     }
 
     @Override
     public void onResume() {
         try {
-            attend();
+            startOrAttach();
         } catch (IOException | InterruptedException | RuntimeException e) {
             getContext().onFailure(e);
         }
     }
 
-    private void attend() throws IOException, InterruptedException {
+    private void startOrAttach() throws IOException, InterruptedException {
         block.watchResults(getContext().get(FlowNode.class).getId());
         ReleaseBlocks.add(getContext(), block);
         StepSpec spec = StepCatalog.named(step).orElseThrow();
-        ManagedRelease begun =
-                ReleaseManager.get().attend(undertaking, getContext().get(Run.class), spec, arguments, new Waiting());
-        undertaking = begun.id();
-        surroundings().save().thenRun(begun::known);
+        ManagedRelease managed = ReleaseManager.get()
+                .startOrAttach(undertaking, getContext().get(Run.class), spec, arguments, new Waiting());
+        undertaking = managed.id();
+        pipeline().save().thenRun(managed::known);
         if (stopped != null) {
-            begun.command(io.jenkins.plugins.greyrelease.release.Release.Command.ABORT, Interrupted.words(stopped));
+            managed.command(
+                    io.jenkins.plugins.greyrelease.release.Release.Command.ABORT, Interrupted.describe(stopped));
         }
     }
 
@@ -93,25 +94,27 @@ final class ReleaseExecution extends StepExecution {
     @Override
     public void stop(Throwable cause) {
         stopped = cause;
-        found().ifPresent(begun ->
-                begun.command(io.jenkins.plugins.greyrelease.release.Release.Command.ABORT, Interrupted.words(cause)));
+        managedRelease()
+                .ifPresent(managed -> managed.command(
+                        io.jenkins.plugins.greyrelease.release.Release.Command.ABORT, Interrupted.describe(cause)));
     }
 
     @Override
     public String getStatus() {
-        return found().map(begun -> begun.app() + ": " + begun.status().replace("\n", "; "))
+        return managedRelease()
+                .map(managed -> managed.app() + ": " + managed.status().replace("\n", "; "))
                 .orElse("about to begin");
     }
 
-    private Optional<ManagedRelease> found() {
+    private Optional<ManagedRelease> managedRelease() {
         return Optional.ofNullable(undertaking).flatMap(ReleaseManager.get()::managed);
     }
 
     private void finish(StepOutcome outcome) {
-        surroundings().finish(outcome, block.failure().orElse(null), stopped);
+        pipeline().finish(outcome, block.failure().orElse(null), stopped);
     }
 
-    private PipelineStepContext surroundings() {
+    private PipelineStepContext pipeline() {
         return new PipelineStepContext(getContext(), step);
     }
 
@@ -119,28 +122,28 @@ final class ReleaseExecution extends StepExecution {
     private final class Waiting implements RunCallbacks {
         @Override
         public void log(String line) {
-            surroundings().log(arguments, line);
+            pipeline().log(arguments, line);
         }
 
         @Override
         public boolean isFailing() {
-            return surroundings().isFailing();
+            return pipeline().isFailing();
         }
 
         @Override
         public CompletableFuture<String> readFile(String path) {
-            return surroundings().readFile(path);
+            return pipeline().readFile(path);
         }
 
         @Override
         public CompletableFuture<ConfigFiles> readConfig(String path) {
-            return surroundings().readConfig(path);
+            return pipeline().readConfig(path);
         }
 
         @Override
         public CompletableFuture<Verdict> block(Map<String, String> environment, String label) {
             return getContext().hasBody()
-                    ? block.run(surroundings()::body, environment, label)
+                    ? block.run(pipeline()::body, environment, label)
                     : CompletableFuture.completedFuture(ReleaseRun.NOT_ASKED_FOR);
         }
 

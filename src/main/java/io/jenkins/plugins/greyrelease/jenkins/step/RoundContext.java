@@ -54,7 +54,8 @@ final class RoundContext extends StepContext {
                 false,
                 request == null
                         ? ""
-                        : VoteField.sent(request.getParameter("json")).strip());
+                        : VoteField.submittedComment(request.getParameter("json"))
+                                .strip());
     }
 
     @Override

@@ -46,38 +46,39 @@ final class RunApproval {
     /**
      * Creates the approval, and stores its record before any vote is requested.
      *
-     * @param shown the voters' summary from before a restart, or null if there is none
-     * @param keeper stores the voters' summary
+     * @param restoredBriefing the voters' summary from before a restart, or null if there is none
+     * @param briefingStore stores the voters' summary
      */
     static RunApproval of(
             StepContext context,
             String id,
             ManualApprovalArgs args,
-            List<Message> shown,
-            Consumer<List<Message>> keeper)
+            List<Message> restoredBriefing,
+            Consumer<List<Message>> briefingStore)
             throws IOException, InterruptedException {
         Run<?, ?> run = context.get(Run.class);
         Approval record = record(context, run, id, args);
         JenkinsPeople people = new JenkinsPeople(run, record.ballot());
-        JenkinsApprovalHost host = new JenkinsApprovalHost(context, run, people, record, shown, keeper);
+        JenkinsApprovalHost host =
+                new JenkinsApprovalHost(context, run, people, record, restoredBriefing, briefingStore);
         ApprovalRun approval = new ApprovalRun(host, args, record);
-        host.votes(approval);
+        host.setVoteReceiver(approval);
         return new RunApproval(run, people, host, approval);
     }
 
     private static Approval record(StepContext context, Run<?, ?> run, String id, ManualApprovalArgs args)
             throws IOException, InterruptedException {
-        Optional<Approval> kept = ApprovalsAction.kept(run, id);
-        if (kept.isPresent()) {
-            return kept.get();
+        Optional<Approval> stored = ApprovalsAction.kept(run, id);
+        if (stored.isPresent()) {
+            return stored.get();
         }
-        Approval begins = ApprovalRun.begin(
+        Approval newRecord = ApprovalRun.create(
                 id,
                 args,
                 ApprovalNotes.ballot(ReleaseBlocks.around(context)),
                 ReleaseManager.get().scheduler().now());
-        ApprovalsAction.keep(run, begins);
-        return begins;
+        ApprovalsAction.keep(run, newRecord);
+        return newRecord;
     }
 
     /** Requests votes, or resumes after a restart. */
@@ -85,20 +86,20 @@ final class RunApproval {
         Approval record = approval.approval();
         OpenApprovals.get().add(run::getExternalizableId, record.id(), new OpenApprovals.Open(approval, people));
         if (!record.outcome().closed()) {
-            host.showSoon(approval.inShort());
-            ReleaseManager.get().news().hear(ApprovalNotices.asked(StepTasks.ref(run), record));
+            host.showPreliminary(approval.briefRequest());
+            ReleaseManager.get().notifier().onNotice(ApprovalNotices.asked(StepTasks.ref(run), record));
         }
         return approval.start()
-                .whenComplete((outcome, broken) -> OpenApprovals.get().remove(run.getExternalizableId(), record.id()));
+                .whenComplete((outcome, failure) -> OpenApprovals.get().remove(run.getExternalizableId(), record.id()));
     }
 
     /** Withdraws the approval request. */
-    void withdraw(Message why) {
-        approval.withdraw(why);
+    void withdraw(Message reason) {
+        approval.withdraw(reason);
     }
 
     /** Describes the current state. */
-    String words() {
-        return approval.approval().words();
+    String describe() {
+        return approval.approval().describe();
     }
 }

@@ -79,7 +79,7 @@ final class StepBlock implements Serializable {
      */
     synchronized CompletableFuture<Verdict> run(Starter starter, Map<String, String> batch, String label) {
         CompletableFuture<Verdict> verdict = new CompletableFuture<>();
-        verdict.whenComplete((answer, broken) -> {
+        verdict.whenComplete((answer, error) -> {
             if (verdict.isCancelled()) {
                 cancelled(verdict);
             }
@@ -212,7 +212,7 @@ final class StepBlock implements Serializable {
         }
         return thrown instanceof FlowInterruptedException interrupted
                 ? new Verdict.Aborted(Interrupted.sentence(interrupted))
-                : new Verdict.Rejected(Causes.words(thrown));
+                : new Verdict.Rejected(Causes.describe(thrown));
     }
 
     /** Receives the start and end of a block execution. */

@@ -34,13 +34,13 @@ public final class VoteField extends TextParameterDefinition {
     private final String briefingMessages;
 
     /** @param approval the approval's ID */
-    VoteField(VoteRequest asked, String approval) {
+    VoteField(VoteRequest request, String approval) {
         super(RoundContext.COMMENT, "", "");
-        this.question = asked.question().text();
-        this.briefing = new ArrayList<>(Message.texts(asked.briefing()));
-        this.briefingMessages = Message.store(asked.briefing());
-        this.questionMessage = Message.store(List.of(asked.question()));
-        this.comment = asked.comment();
+        this.question = request.question().text();
+        this.briefing = new ArrayList<>(Message.texts(request.briefing()));
+        this.briefingMessages = Message.store(request.briefing());
+        this.questionMessage = Message.store(List.of(request.question()));
+        this.comment = request.comment();
         this.approval = approval;
     }
 
@@ -109,7 +109,7 @@ public final class VoteField extends TextParameterDefinition {
      *
      * @param form the {@code json} request parameter, or null if there is none
      */
-    static String sent(String form) {
+    static String submittedComment(String form) {
         if (form == null) {
             return "";
         }

@@ -32,13 +32,13 @@ final class VoteInput extends InputStep {
     private volatile boolean logged;
 
     /** @param approval the approval's ID */
-    VoteInput(VoteRequest asked, String approval) {
-        super(asked.message());
-        message = asked.message();
-        question = asked.question().text();
-        subject = asked.ballot().words();
-        messages = Message.store(List.of(asked.question(), asked.ballot().message()));
-        field = new VoteField(asked, approval);
+    VoteInput(VoteRequest request, String approval) {
+        super(request.message());
+        message = request.message();
+        question = request.question().text();
+        subject = request.ballot().describe();
+        messages = Message.store(List.of(request.question(), request.ballot().message()));
+        field = new VoteField(request, approval);
     }
 
     /** Where the input is being displayed. */
@@ -49,7 +49,7 @@ final class VoteInput extends InputStep {
     }
 
     /** Called once the question has been written to the log. */
-    void logged() {
+    void markLogged() {
         logged = true;
     }
 
@@ -63,15 +63,15 @@ final class VoteInput extends InputStep {
     /** Pipeline Graph View caches the texts and shows them to other users, so it always gets English. */
     private static Language language() {
         StaplerRequest2 request = Stapler.getCurrentRequest2();
-        String address = request == null ? "" : request.getRequestURI();
-        return address.contains("/input/")
-                        || address.contains("/grey-release/")
+        String uri = request == null ? "" : request.getRequestURI();
+        return uri.contains("/input/")
+                        || uri.contains("/grey-release/")
                         || VoteOrigin.current().equals(VoteOrigin.BLUE_OCEAN)
                 ? Language.current()
                 : Language.ENGLISH;
     }
 
-    private String words(Message button) {
+    private String buttonLabel(Message button) {
         return place() == Place.LOG ? button.text() : language().of(button);
     }
 
@@ -89,12 +89,12 @@ final class VoteInput extends InputStep {
 
     @Override
     public String getOk() {
-        return words(Message.of("page.approve", "Approve"));
+        return buttonLabel(Message.of("page.approve", "Approve"));
     }
 
     @Override
     public String getCancel() {
-        return words(Message.of("page.reject", "Reject"));
+        return buttonLabel(Message.of("page.reject", "Reject"));
     }
 
     /** Returns the fields to display. A POST may also submit the vote as a field, although it is never displayed. */

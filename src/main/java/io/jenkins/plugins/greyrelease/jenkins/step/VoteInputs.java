@@ -52,7 +52,7 @@ final class VoteInputs {
      * View pages check for an input when a step starts, and not again until something else happens in the run. Only the
      * complete question is logged.
      */
-    synchronized void showSoon(VoteRequest question, Consumer<Answer> answers)
+    synchronized void showPreliminary(VoteRequest question, Consumer<Answer> answers)
             throws IOException, InterruptedException, TimeoutException {
         if (shown == 0) {
             replace(question, answers, true);
@@ -74,18 +74,18 @@ final class VoteInputs {
         List<InputStepExecution> before = List.copyOf(open);
         InputStepExecution next = input(question, answers, quiet);
         if (shown == 0 && before.isEmpty()) {
-            forgetStored(next, question.number());
+            removeStored(next, question.number());
         }
         open.add(next);
         start(next);
-        ((VoteInput) next.getInput()).logged();
+        ((VoteInput) next.getInput()).markLogged();
         // remove the old inputs last; otherwise a page that polls in between would show no buttons
-        takeBack(before);
+        removeAll(before);
         keepOnePause();
     }
 
     /** Removes the input ID that was stored before a restart. Earlier versions used a separate ID for each vote. */
-    private void forgetStored(InputStepExecution next, int number)
+    private void removeStored(InputStepExecution next, int number)
             throws IOException, InterruptedException, TimeoutException {
         for (String name : List.of(id + "-" + number, id)) {
             next.getInput().setId(name);
@@ -117,12 +117,12 @@ final class VoteInputs {
     /** Removes the pending question. */
     synchronized void hide() throws IOException, InterruptedException, TimeoutException {
         shown = Integer.MAX_VALUE;
-        takeBack(List.copyOf(open));
+        removeAll(List.copyOf(open));
         // the pause belongs to the step, so this also ends a pause from before a restart
         PauseAction.endCurrentPause(context.get(FlowNode.class));
     }
 
-    private void takeBack(List<InputStepExecution> inputs) throws IOException, InterruptedException, TimeoutException {
+    private void removeAll(List<InputStepExecution> inputs) throws IOException, InterruptedException, TimeoutException {
         for (InputStepExecution input : inputs) {
             // an answered input has already removed itself, and its ID now belongs to the next input
             if (!input.isSettled()) {
@@ -155,9 +155,9 @@ final class VoteInputs {
                     .collect(Collectors.joining(",")));
         }
         try {
-            RoundContext.Taker taker = (yes, comment) ->
+            RoundContext.Taker receiver = (yes, comment) ->
                     answers.accept(new Answer(Jenkins.getAuthentication2().getName(), yes, comment));
-            return (InputStepExecution) input.start(new RoundContext(context, quiet, taker));
+            return (InputStepExecution) input.start(new RoundContext(context, quiet, receiver));
         } catch (Exception e) {
             throw new IOException("the input could not be made: " + e.getMessage(), e);
         }

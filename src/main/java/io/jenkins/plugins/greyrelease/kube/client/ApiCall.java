@@ -12,7 +12,7 @@ import java.util.Map;
  * @param headers headers in addition to the common ones
  */
 record ApiCall(
-        String doing,
+        String operation,
         String method,
         String path,
         String contentType,
@@ -21,23 +21,23 @@ record ApiCall(
     static final String JSON = "application/json";
     static final String JSON_PATCH = "application/json-patch+json";
 
-    ApiCall(String doing, String method, String path, String contentType, String body) {
-        this(doing, method, path, contentType, body, Map.of());
+    ApiCall(String operation, String method, String path, String contentType, String body) {
+        this(operation, method, path, contentType, body, Map.of());
     }
 
-    static ApiCall get(String doing, String path) {
-        return new ApiCall(doing, "GET", path, null, null);
+    static ApiCall get(String operation, String path) {
+        return new ApiCall(operation, "GET", path, null, null);
     }
 
-    static ApiCall of(String doing, String method, String path, String body) {
-        return new ApiCall(doing, method, path, JSON, body);
+    static ApiCall of(String operation, String method, String path, String body) {
+        return new ApiCall(operation, method, path, JSON, body);
     }
 
-    boolean reads() {
+    boolean isRead() {
         return method.equals("GET");
     }
 
-    boolean evicts() {
+    boolean isEviction() {
         return path.contains("/eviction");
     }
 
@@ -45,7 +45,7 @@ record ApiCall(
      * Whether the body has a precondition: a {@code test} operation or a resourceVersion. A rejection may then mean
      * that another client has changed the object.
      */
-    boolean fitsOneState() {
+    boolean hasPrecondition() {
         return JSON_PATCH.equals(contentType)
                 && body != null
                 && (body.contains("\"op\":\"test\"") || body.contains("\"path\":\"/metadata/resourceVersion\""));

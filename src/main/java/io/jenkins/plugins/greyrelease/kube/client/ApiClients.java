@@ -13,7 +13,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * The HTTP clients of one session. Each has its own connections and at most {@value #MOST_CALLS} calls in progress,
+ * The HTTP clients of one session. Each has its own connections and at most {@value #MAX_CALLS} calls in progress,
  * including open watches. A new client is added when all are full.
  *
  * <p>An API server allows 100 streams per HTTP/2 connection. OkHttp learns that limit only shortly after connecting,
@@ -26,19 +26,19 @@ import java.util.function.Supplier;
  */
 final class ApiClients implements AutoCloseable {
     /** Leaves headroom for streams that have ended on the client but not yet on the server. */
-    static final int MOST_CALLS = 80;
+    static final int MAX_CALLS = 80;
 
-    private final Supplier<HttpClient> another;
+    private final Supplier<HttpClient> clientFactory;
     private final HttpClient first;
     private final List<Client> clients = new ArrayList<>();
     private boolean closed;
 
     private record Client(HttpClient http, AtomicInteger calls) {}
 
-    /** @param another creates a client with its own connections; must not block */
-    ApiClients(Supplier<HttpClient> another) {
-        this.another = another;
-        this.first = another.get();
+    /** @param clientFactory creates a client with its own connections; must not block */
+    ApiClients(Supplier<HttpClient> clientFactory) {
+        this.clientFactory = clientFactory;
+        this.first = clientFactory.get();
         clients.add(new Client(first, new AtomicInteger()));
     }
 
@@ -54,8 +54,8 @@ final class ApiClients implements AutoCloseable {
 
     /** Sends a request and streams the response. */
     CompletableFuture<HttpResponse<AsyncBody>> stream(
-            HttpRequest request, AsyncBody.Consumer<List<ByteBuffer>> pieces) {
-        return counted(http -> http.consumeBytes(request, pieces), begun -> begun.body()
+            HttpRequest request, AsyncBody.Consumer<List<ByteBuffer>> chunks) {
+        return counted(http -> http.consumeBytes(request, chunks), response -> response.body()
                 .done());
     }
 
@@ -72,28 +72,28 @@ final class ApiClients implements AutoCloseable {
     /** @param end returns a future that completes when the response body has ended */
     private <R> CompletableFuture<R> counted(
             Function<HttpClient, CompletableFuture<R>> call, Function<R, CompletableFuture<Void>> end) {
-        Client client = withRoom();
-        CompletableFuture<R> answer;
+        Client client = acquire();
+        CompletableFuture<R> future;
         try {
-            answer = call.apply(client.http());
+            future = call.apply(client.http());
         } catch (RuntimeException e) {
             client.calls().decrementAndGet();
             throw e;
         }
-        answer.thenCompose(end).whenComplete((over, failure) -> client.calls().decrementAndGet());
-        return answer;
+        future.thenCompose(end).whenComplete((over, failure) -> client.calls().decrementAndGet());
+        return future;
     }
 
     /** Picks the first client with spare capacity, so that the other clients' connections become idle and close. */
-    private synchronized Client withRoom() {
+    private synchronized Client acquire() {
         for (Client client : clients) {
             // after close(), let a closed client fail the call, because a new client would never be closed
-            if (closed || client.calls().get() < MOST_CALLS) {
+            if (closed || client.calls().get() < MAX_CALLS) {
                 client.calls().incrementAndGet();
                 return client;
             }
         }
-        Client added = new Client(another.get(), new AtomicInteger(1));
+        Client added = new Client(clientFactory.get(), new AtomicInteger(1));
         clients.add(added);
         return added;
     }

@@ -19,24 +19,24 @@ import java.util.function.IntConsumer;
  * <p>Thread-safe and non-blocking.
  */
 final class ApiConnection implements AutoCloseable {
-    private static final int MOST_REFUSED_STREAMS = 6;
-    private static final Duration AFTER_REFUSED_STREAM = Duration.ofMillis(10);
+    private static final int MAX_REFUSED_STREAMS = 6;
+    private static final Duration REFUSED_STREAM_BACKOFF = Duration.ofMillis(10);
 
     private final Scheduler scheduler;
     private final ApiSessions sessions;
     private final ReadLimit reads;
-    private final ApiErrors answers;
-    private final ConnectionState reach;
+    private final ApiErrors errors;
+    private final ConnectionState state;
     private final CallLog calls;
-    private final ApiTimeouts patience;
+    private final ApiTimeouts timeouts;
 
-    ApiConnection(String cluster, ApiSessions sessions, Scheduler scheduler, ApiTimeouts patience) {
+    ApiConnection(String cluster, ApiSessions sessions, Scheduler scheduler, ApiTimeouts timeouts) {
         this.scheduler = scheduler;
-        this.patience = patience;
+        this.timeouts = timeouts;
         this.sessions = sessions;
         this.reads = new ReadLimit(scheduler);
-        this.answers = new ApiErrors(cluster);
-        this.reach = new ConnectionState(cluster);
+        this.errors = new ApiErrors(cluster);
+        this.state = new ConnectionState(cluster);
         this.calls = new CallLog(cluster, scheduler);
     }
 
@@ -61,24 +61,24 @@ final class ApiConnection implements AutoCloseable {
     <R> CompletableFuture<R> sendWhole(ApiCall call, WholeReader<R> reader) {
         CompletableFuture<R> answer = new CompletableFuture<>();
         Sending<R> sending = new Sending<>(call, reader, answer, true, 0);
-        if (call.reads()) {
-            reads.submit(() -> begin(sending));
+        if (call.isRead()) {
+            reads.submit(() -> start(sending));
         } else {
-            begin(sending);
+            start(sending);
         }
         return answer;
     }
 
-    ApiTimeouts patience() {
-        return patience;
+    ApiTimeouts timeouts() {
+        return timeouts;
     }
 
-    ApiErrors answers() {
-        return answers;
+    ApiErrors errors() {
+        return errors;
     }
 
-    ConnectionState reach() {
-        return reach;
+    ConnectionState state() {
+        return state;
     }
 
     CallLog calls() {
@@ -91,7 +91,7 @@ final class ApiConnection implements AutoCloseable {
 
     @Override
     public void close() {
-        reach.close();
+        state.close();
         sessions.close();
     }
 
@@ -100,22 +100,26 @@ final class ApiConnection implements AutoCloseable {
      * @param refusedStreams how many times the server has refused the call's stream
      */
     private record Sending<R>(
-            ApiCall call, WholeReader<R> reader, CompletableFuture<R> answer, boolean again, int refusedStreams) {
-        Sending<R> signedInAgain() {
+            ApiCall call,
+            WholeReader<R> reader,
+            CompletableFuture<R> answer,
+            boolean mayReauthenticate,
+            int refusedStreams) {
+        Sending<R> reauthenticated() {
             return new Sending<>(call, reader, answer, false, refusedStreams);
         }
 
         Sending<R> streamRefused() {
-            return new Sending<>(call, reader, answer, again, refusedStreams + 1);
+            return new Sending<>(call, reader, answer, mayReauthenticate, refusedStreams + 1);
         }
     }
 
-    private void begin(Sending<?> sending) {
+    private void start(Sending<?> sending) {
         sessions.get().whenComplete((session, problem) -> {
             if (problem == null) {
                 attempt(session, sending);
             } else {
-                fail(sending, answers.failure(sending.call(), problem));
+                fail(sending, errors.failure(sending.call(), problem));
             }
         });
     }
@@ -127,22 +131,22 @@ final class ApiConnection implements AutoCloseable {
             response = session.clients().send(request(session, sending.call()));
         } catch (RuntimeException e) {
             // the session has just been closed, or its URL is invalid
-            fail(sending, answers.failure(sending.call(), e));
+            fail(sending, errors.failure(sending.call(), e));
             return;
         }
         response.whenComplete((result, failure) -> {
             ended.accept(failure == null ? result.code() : 0);
             if (failure != null
                     && ApiErrors.isRefusedStream(failure)
-                    && sending.refusedStreams() < MOST_REFUSED_STREAMS) {
+                    && sending.refusedStreams() < MAX_REFUSED_STREAMS) {
                 // back off exponentially; a new connection learns the server's stream limit only after a short delay
                 scheduler.after(
-                        AFTER_REFUSED_STREAM.multipliedBy(1L << sending.refusedStreams()),
-                        () -> begin(sending.streamRefused()));
+                        REFUSED_STREAM_BACKOFF.multipliedBy(1L << sending.refusedStreams()),
+                        () -> start(sending.streamRefused()));
             } else if (failure != null) {
-                fail(sending, answers.failure(sending.call(), session.endpoint(), failure));
-            } else if (result.code() == 401 && sending.again()) {
-                signInAgain(session, sending, result);
+                fail(sending, errors.failure(sending.call(), session.endpoint(), failure));
+            } else if (result.code() == 401 && sending.mayReauthenticate()) {
+                reauthenticate(session, sending, result);
             } else {
                 finish(sending, result);
             }
@@ -151,7 +155,7 @@ final class ApiConnection implements AutoCloseable {
 
     private HttpRequest request(ApiSession session, ApiCall call) {
         HttpRequest.Builder request =
-                session.request(call.path()).timeout(patience.of(call).toMillis(), TimeUnit.MILLISECONDS);
+                session.request(call.path()).timeout(timeouts.of(call).toMillis(), TimeUnit.MILLISECONDS);
         call.headers().forEach(request::setHeader);
         if (call.body() == null) {
             return request.build();
@@ -159,15 +163,15 @@ final class ApiConnection implements AutoCloseable {
         return request.method(call.method(), call.contentType(), call.body()).build();
     }
 
-    private <R> void signInAgain(ApiSession session, Sending<R> sending, HttpResponse<byte[]> refusal) {
-        sessions.refused(session).whenComplete((renewed, problem) -> {
+    private <R> void reauthenticate(ApiSession session, Sending<R> sending, HttpResponse<byte[]> rejection) {
+        sessions.onUnauthorized(session).whenComplete((renewed, problem) -> {
             if (problem != null) {
-                fail(sending, answers.failure(sending.call(), problem));
+                fail(sending, errors.failure(sending.call(), problem));
             } else if (renewed == session) {
-                byte[] body = refusal.body() == null ? new byte[0] : refusal.body();
-                fail(sending, answers.unauthorized(sending.call(), session.endpoint(), refusal, body));
+                byte[] body = rejection.body() == null ? new byte[0] : rejection.body();
+                fail(sending, errors.unauthorized(sending.call(), session.endpoint(), rejection, body));
             } else {
-                attempt(renewed, sending.signedInAgain());
+                attempt(renewed, sending.reauthenticated());
             }
         });
     }
@@ -175,41 +179,41 @@ final class ApiConnection implements AutoCloseable {
     private <R> void finish(Sending<R> sending, HttpResponse<byte[]> response) {
         byte[] body = response.body() == null ? new byte[0] : response.body();
         if (!response.isSuccessful()) {
-            KubeException refusal = answers.refusal(sending.call(), response, body);
+            KubeException rejection = errors.refusal(sending.call(), response, body);
             // a PodDisruptionBudget also rejects an eviction with 429, which does not indicate throttling
-            if (refusal.reason() == KubeException.Reason.TOO_MANY_REQUESTS
-                    && !sending.call().evicts()) {
-                reads.refused(refusal.retryAfter());
+            if (rejection.reason() == KubeException.Reason.TOO_MANY_REQUESTS
+                    && !sending.call().isEviction()) {
+                reads.onThrottled(rejection.retryAfter());
             }
-            fail(sending, refusal);
+            fail(sending, rejection);
             return;
         }
-        reads.answered(response.header(ReadLimit.FAIRNESS) != null);
+        reads.onResponse(response.header(ReadLimit.FAIRNESS_HEADER) != null);
         R result;
         try {
             result = sending.reader().read(ObjectCodec.parsed(body), response);
         } catch (IOException e) {
-            fail(sending, answers.unreadable(sending.call(), response.code(), e));
+            fail(sending, errors.unreadable(sending.call(), response.code(), e));
             return;
         } catch (RuntimeException e) {
             // Jackson's conversions throw unchecked exceptions. The call must still end and free its read slot.
-            fail(sending, answers.unreadable(sending.call(), response.code(), new IOException("it does not fit", e)));
+            fail(sending, errors.unreadable(sending.call(), response.code(), new IOException("it does not fit", e)));
             return;
         }
-        reach.answered();
-        over(sending);
+        state.onResponse();
+        releaseReadSlot(sending);
         sending.answer().complete(result);
     }
 
-    private void over(Sending<?> sending) {
-        if (sending.call().reads()) {
+    private void releaseReadSlot(Sending<?> sending) {
+        if (sending.call().isRead()) {
             reads.ended();
         }
     }
 
     private void fail(Sending<?> sending, KubeException problem) {
-        reach.failed(problem);
-        over(sending);
+        state.failed(problem);
+        releaseReadSlot(sending);
         sending.answer().completeExceptionally(problem);
     }
 }

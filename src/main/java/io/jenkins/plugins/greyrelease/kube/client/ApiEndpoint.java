@@ -40,11 +40,11 @@ record ApiEndpoint(Connection connection, Optional<String> authorization) {
             boolean insecure,
             Optional<String> proxy) {
         /** Returns a warning if the traffic, including the token, could be intercepted. */
-        Optional<String> exposed() {
+        Optional<String> securityWarning() {
             return insecure
                     ? Optional.of("insecure-skip-tls-verify is set: others in the network can pretend to be the cluster"
                             + " and read the token; give the cluster's CA certificate instead")
-                    : PlainHttp.remark(server);
+                    : PlainHttp.warning(server);
         }
 
         @Override

@@ -30,12 +30,12 @@ record ApiErrors(String cluster) {
      * Appended to a 404 without a Status body. An API server sends a Status that names the missing object, but a proxy
      * does not.
      */
-    private static final String NOT_ITS_OWN =
+    private static final String PROXY_HINT =
             " (not the API server's own answer: a proxy or load balancer in front of it may have lost it for a moment)";
 
     private static final String NOT_SECURE = "no secure connection: ";
 
-    private static final int LONGEST = 1000;
+    private static final int MAX_MESSAGE_LENGTH = 1000;
 
     /**
      * Creates the exception for an error response.
@@ -47,28 +47,28 @@ record ApiErrors(String cluster) {
         JsonNode status = status(body);
         String message = message(code, status, body, response);
         Duration wait = wait(status, response.header("Retry-After"));
-        if (code == 404 && status.isEmpty() && ApiPaths.everywhere(call.path())) {
-            return new KubeException(cluster, call.doing(), Reason.SERVER_ERROR, code, message + NOT_ITS_OWN, wait);
+        if (code == 404 && status.isEmpty() && ApiPaths.isBuiltIn(call.path())) {
+            return new KubeException(cluster, call.operation(), Reason.SERVER_ERROR, code, message + PROXY_HINT, wait);
         }
-        return new KubeException(cluster, call.doing(), reason(call, code, status, message), code, message, wait);
+        return new KubeException(cluster, call.operation(), reason(call, code, status, message), code, message, wait);
     }
 
     /** Creates the exception for an error response that has no {@code Status} body. */
-    KubeException refusal(ApiCall call, int code, String words) {
+    KubeException refusal(ApiCall call, int code, String description) {
         return new KubeException(
-                cluster, call.doing(), reason(call, code, Json.createObjectNode(), words), code, words);
+                cluster, call.operation(), reason(call, code, Json.createObjectNode(), description), code, description);
     }
 
     /** Creates the exception for rejected credentials, with a suggested remedy. */
     KubeException unauthorized(ApiCall call, ApiEndpoint endpoint, HttpResponse<?> response, byte[] body) {
         KubeException refusal = refusal(call, response, body);
-        String why = expired(endpoint).orElse("the API server does not accept our credentials; get new ones");
+        String reason = expired(endpoint).orElse("the API server does not accept our credentials; get new ones");
         return new KubeException(
-                cluster, call.doing(), refusal.reason(), refusal.status(), refusal.answer() + ": " + why);
+                cluster, call.operation(), refusal.reason(), refusal.status(), refusal.answer() + ": " + reason);
     }
 
     private static Optional<String> expired(ApiEndpoint endpoint) {
-        return endpoint.connection().certificate().flatMap(ExpiredCertificate::ours);
+        return endpoint.connection().certificate().flatMap(ExpiredCertificate::ofClient);
     }
 
     /**
@@ -81,7 +81,7 @@ record ApiErrors(String cluster) {
         boolean closed = known.reason() == Reason.UNREACHABLE
                 && (cause instanceof SocketException || cause instanceof EOFException || cause instanceof SSLException)
                 && !(cause instanceof ConnectException || cause instanceof NoRouteToHostException);
-        return closed ? expired(endpoint).map(why -> untrusted(call, why)).orElse(known) : known;
+        return closed ? expired(endpoint).map(reason -> untrusted(call, reason)).orElse(known) : known;
     }
 
     /** The exception for an ERROR event in a watch. */
@@ -89,7 +89,7 @@ record ApiErrors(String cluster) {
         int code = status.path("code").asInt(500);
         String message = message(code, status, new byte[0], response);
         return new KubeException(
-                cluster, call.doing(), reason(call, code, status, message), code, message, wait(status, null));
+                cluster, call.operation(), reason(call, code, status, message), code, message, wait(status, null));
     }
 
     /**
@@ -113,7 +113,7 @@ record ApiErrors(String cluster) {
             return unreachable(call, "no connection in time");
         }
         if (cause instanceof InterruptedIOException || cause instanceof TimeoutException) {
-            return new KubeException(cluster, call.doing(), Reason.TIMEOUT, 0, "no answer in time");
+            return new KubeException(cluster, call.operation(), Reason.TIMEOUT, 0, "no answer in time");
         }
         if (cause instanceof BoundedAnswers.TooLongException) {
             return unreadable(call, 0, new IOException(cause.getMessage()));
@@ -123,18 +123,20 @@ record ApiErrors(String cluster) {
             if (expired.isPresent()) {
                 return untrusted(call, expired.get());
             }
-            String why = quiet(cause.getMessage()) + "; is the CA certificate the cluster's?";
-            return ExpiredCertificate.isRefused(cause) ? untrusted(call, why) : unreachable(call, NOT_SECURE + why);
+            String reason = redact(cause.getMessage()) + "; is the CA certificate the cluster's?";
+            return ExpiredCertificate.isRefused(cause)
+                    ? untrusted(call, reason)
+                    : unreachable(call, NOT_SECURE + reason);
         }
         if (cause instanceof IOException) {
-            return unreachable(call, broken((IOException) cause));
+            return unreachable(call, describe((IOException) cause));
         }
-        return unreachable(call, quiet(String.valueOf(cause)));
+        return unreachable(call, redact(String.valueOf(cause)));
     }
 
     /** Describes an I/O error. Includes the class name only if the message alone is uninformative. */
-    private static String broken(IOException cause) {
-        String message = quiet(cause.getMessage());
+    private static String describe(IOException cause) {
+        String message = redact(cause.getMessage());
         if (message.startsWith("unexpected end of stream")) {
             return "the connection ended before there was an answer";
         }
@@ -144,28 +146,28 @@ record ApiErrors(String cluster) {
     }
 
     /** Removes passwords from URLs in the text, such as a proxy URL. */
-    private static String quiet(String words) {
-        return words == null ? "no reason was given" : Redaction.withoutUserInfo(words);
+    private static String redact(String description) {
+        return description == null ? "no reason was given" : Redaction.withoutUserInfo(description);
     }
 
     /** Creates the exception for a response that cannot have come from an API server. */
-    KubeException unreadable(ApiCall call, int code, IOException why) {
+    KubeException unreadable(ApiCall call, int code, IOException reason) {
         // Jackson's message may quote the object
-        String text = why.getClass() == IOException.class ? why.getMessage() : "it does not fit";
+        String text = reason.getClass() == IOException.class ? reason.getMessage() : "it does not fit";
         return new KubeException(
                 cluster,
-                call.doing(),
+                call.operation(),
                 Reason.SERVER_ERROR,
                 code,
                 "the answer cannot be read (" + text + "); is this address a Kubernetes API server?");
     }
 
-    private KubeException untrusted(ApiCall call, String why) {
-        return new KubeException(cluster, call.doing(), Reason.UNTRUSTED, 0, NOT_SECURE + why);
+    private KubeException untrusted(ApiCall call, String reason) {
+        return new KubeException(cluster, call.operation(), Reason.UNTRUSTED, 0, NOT_SECURE + reason);
     }
 
     KubeException unreachable(ApiCall call, String what) {
-        return new KubeException(cluster, call.doing(), Reason.UNREACHABLE, 0, what);
+        return new KubeException(cluster, call.operation(), Reason.UNREACHABLE, 0, what);
     }
 
     private static Reason reason(ApiCall call, int code, JsonNode status, String message) {
@@ -181,7 +183,7 @@ record ApiErrors(String cluster) {
             case 408, 504 -> Reason.TIMEOUT;
             case 409 -> named.equals("AlreadyExists") ? Reason.ALREADY_EXISTS : Reason.CONFLICT;
             case 410 -> Reason.EXPIRED;
-            case 422 -> call.fitsOneState() && message.startsWith(PATCH_REFUSED) ? Reason.CONFLICT : Reason.INVALID;
+            case 422 -> call.hasPrecondition() && message.startsWith(PATCH_REFUSED) ? Reason.CONFLICT : Reason.INVALID;
             case 429 -> Reason.TOO_MANY_REQUESTS;
             default -> Reason.SERVER_ERROR;
         };
@@ -198,16 +200,16 @@ record ApiErrors(String cluster) {
     }
 
     private static String message(int code, JsonNode status, byte[] body, HttpResponse<?> response) {
-        StringBuilder words = new StringBuilder(status.path("message").asText());
+        StringBuilder description = new StringBuilder(status.path("message").asText());
         for (JsonNode cause : status.path("details").path("causes")) {
-            String why = cause.path("message").asText();
+            String reason = cause.path("message").asText();
             // for an eviction, only this cause names the blocking PodDisruptionBudget; other messages already include
             // their causes
-            if (cause.path("reason").asText().equals("DisruptionBudget") && words.indexOf(why) < 0) {
-                words.append(' ').append(why);
+            if (cause.path("reason").asText().equals("DisruptionBudget") && description.indexOf(reason) < 0) {
+                description.append(' ').append(reason);
             }
         }
-        String text = words.toString();
+        String text = description.toString();
         if (text.isEmpty()) {
             text = new String(body, StandardCharsets.UTF_8).strip();
         }
@@ -215,7 +217,7 @@ record ApiErrors(String cluster) {
             text = code == 401 ? "Unauthorized" : "no reason was given";
         }
         text = Redaction.of(response.request().headers("Authorization")).apply(text);
-        return text.length() > LONGEST ? text.substring(0, LONGEST) + "…" : text;
+        return text.length() > MAX_MESSAGE_LENGTH ? text.substring(0, MAX_MESSAGE_LENGTH) + "…" : text;
     }
 
     private static @CheckForNull Duration wait(JsonNode status, String header) {

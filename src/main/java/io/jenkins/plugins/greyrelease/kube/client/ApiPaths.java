@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 
 /** Builds Kubernetes API paths and query strings. */
 final class ApiPaths {
-    private static final String FIELD_MANAGER = "fieldManager=" + FieldOwners.US;
+    private static final String FIELD_MANAGER = "fieldManager=" + FieldOwners.MANAGER;
 
     private static final Pattern RESOURCE =
             Pattern.compile("/api(?:s/(?<group>[^/]+))?/[^/]+/(?:namespaces/[^/]+/)?(?<plural>[^/?]+).*");
@@ -25,19 +25,19 @@ final class ApiPaths {
      * Returns a collection path such as {@code /apis/apps/v1/namespaces/shop/deployments}. A null namespace means all
      * namespaces.
      */
-    static String all(Kind<?> kind, String namespace) {
+    static String collection(Kind<?> kind, String namespace) {
         String root = kind.group().isEmpty() ? "/api/v1" : "/apis/" + kind.apiVersion();
         boolean inside = kind.namespaced() && namespace != null;
         return root + (inside ? "/namespaces/" + encoded(namespace) : "") + "/" + kind.plural();
     }
 
     /** Returns an object path such as {@code /apis/apps/v1/namespaces/shop/deployments/cart}. */
-    static String one(Kind<?> kind, String namespace, String name) {
-        return all(kind, namespace == null ? "default" : namespace) + "/" + encoded(name);
+    static String object(Kind<?> kind, String namespace, String name) {
+        return collection(kind, namespace == null ? "default" : namespace) + "/" + encoded(name);
     }
 
     /** Whether every API server serves the kind in this path; see {@link Kind#everywhere()}. */
-    static boolean everywhere(String path) {
+    static boolean isBuiltIn(String path) {
         Matcher parts = RESOURCE.matcher(path);
         return parts.matches()
                 && Kind.everywhere(parts.group("group") == null ? "" : parts.group("group"), parts.group("plural"));
@@ -51,7 +51,7 @@ final class ApiPaths {
     }
 
     /** Returns the {@code labelSelector=…} parameter, or an empty string if there is no selector. */
-    static String selected(LabelSelector selector) {
+    static String selectorParameter(LabelSelector selector) {
         String text = selector == null ? "" : text(selector);
         return text.isEmpty() ? "" : "labelSelector=" + encoded(text);
     }

@@ -10,7 +10,7 @@ import io.fabric8.kubernetes.client.http.HttpRequest;
 record ApiSession(ApiEndpoint endpoint, ApiClients clients, OpenStreams streams) {
 
     /** Returns a session that uses the same connections with a rotated token. */
-    ApiSession as(ApiEndpoint rotated) {
+    ApiSession withEndpoint(ApiEndpoint rotated) {
         return new ApiSession(rotated, clients, streams);
     }
 

@@ -16,15 +16,15 @@ import java.util.function.Supplier;
  * <p>Thread-safe and non-blocking.
  */
 final class ApiSessions implements AutoCloseable {
-    private static final Duration REVIEW = Duration.ofSeconds(30);
+    private static final Duration REFRESH_INTERVAL = Duration.ofSeconds(30);
 
     private final String cluster;
     private final Supplier<ClusterLogin> login;
     private final Scheduler scheduler;
     private final Executor blocking;
     private ApiSession current;
-    private Duration reviewedAt = Duration.ZERO;
-    private CompletableFuture<ApiSession> review;
+    private Duration refreshedAt = Duration.ZERO;
+    private CompletableFuture<ApiSession> pendingRefresh;
     private boolean closed;
 
     /**
@@ -41,10 +41,10 @@ final class ApiSessions implements AutoCloseable {
     /** Returns the session. Fails with a {@link KubeException} if the credentials are unusable. */
     synchronized CompletableFuture<ApiSession> get() {
         if (current == null) {
-            return review();
+            return refresh();
         }
-        if (scheduler.elapsed().minus(reviewedAt).compareTo(REVIEW) > 0) {
-            review();
+        if (scheduler.elapsed().minus(refreshedAt).compareTo(REFRESH_INTERVAL) > 0) {
+            refresh();
         }
         return CompletableFuture.completedFuture(current);
     }
@@ -53,8 +53,8 @@ final class ApiSessions implements AutoCloseable {
      * Called when the server has rejected this session's credentials. Returns a new session, or the same one if the
      * credentials have not changed.
      */
-    synchronized CompletableFuture<ApiSession> refused(ApiSession session) {
-        return session == current ? review() : get();
+    synchronized CompletableFuture<ApiSession> onUnauthorized(ApiSession session) {
+        return session == current ? refresh() : get();
     }
 
     @Override
@@ -70,20 +70,20 @@ final class ApiSessions implements AutoCloseable {
         }
     }
 
-    private synchronized CompletableFuture<ApiSession> review() {
+    private synchronized CompletableFuture<ApiSession> refresh() {
         if (closed) {
             return CompletableFuture.failedFuture(problem("the connection was closed"));
         }
-        if (review != null) {
-            return review;
+        if (pendingRefresh != null) {
+            return pendingRefresh;
         }
-        CompletableFuture<ApiSession> mine = new CompletableFuture<>();
-        review = mine;
-        blocking.execute(() -> review(mine));
-        return mine;
+        CompletableFuture<ApiSession> future = new CompletableFuture<>();
+        pendingRefresh = future;
+        blocking.execute(() -> review(future));
+        return future;
     }
 
-    private void review(CompletableFuture<ApiSession> mine) {
+    private void review(CompletableFuture<ApiSession> future) {
         ApiSession before;
         synchronized (this) {
             before = current;
@@ -91,7 +91,7 @@ final class ApiSessions implements AutoCloseable {
         ApiSession after = null;
         KubeException problem = null;
         try {
-            after = made(before, ApiEndpoints.of(login.get()));
+            after = sessionFor(before, ApiEndpoints.of(login.get()));
         } catch (KubeException e) {
             problem = e;
         } catch (IllegalStateException e) {
@@ -100,31 +100,31 @@ final class ApiSessions implements AutoCloseable {
             // for example an unusable certificate; omit the exception's message because it may quote the certificate
             problem = problem("the login cannot be used (" + e.getClass().getSimpleName() + ")");
         }
-        ApiSession end = settle(before, after);
-        if (end != null) {
-            end.clients().close();
+        ApiSession obsolete = settle(before, after);
+        if (obsolete != null) {
+            obsolete.clients().close();
         }
         if (problem == null) {
-            mine.complete(after);
+            future.complete(after);
         } else {
-            mine.completeExceptionally(problem);
+            future.completeExceptionally(problem);
         }
     }
 
-    private ApiSession made(ApiSession before, ApiEndpoint endpoint) {
+    private ApiSession sessionFor(ApiSession before, ApiEndpoint endpoint) {
         if (before != null && before.endpoint().equals(endpoint)) {
             return before;
         }
         if (before != null && before.endpoint().connection().equals(endpoint.connection())) {
-            return before.as(endpoint);
+            return before.withEndpoint(endpoint);
         }
         return ApiTransport.open(cluster, endpoint);
     }
 
     /** Stores the new session, which may be null. Returns the session that must be closed, if any. */
     private synchronized @CheckForNull ApiSession settle(ApiSession before, ApiSession after) {
-        review = null;
-        reviewedAt = scheduler.elapsed();
+        pendingRefresh = null;
+        refreshedAt = scheduler.elapsed();
         if (closed) {
             return after;
         }

@@ -10,9 +10,9 @@ import java.time.Duration;
  *     after 60 s. Closing the connection earlier would cancel the write.
  */
 public record ApiTimeouts(Duration reads, Duration writes) {
-    static final ApiTimeouts USUAL = new ApiTimeouts(Duration.ofSeconds(10), Duration.ofSeconds(65));
+    static final ApiTimeouts DEFAULT = new ApiTimeouts(Duration.ofSeconds(10), Duration.ofSeconds(65));
 
     Duration of(ApiCall call) {
-        return call.reads() ? reads : writes;
+        return call.isRead() ? reads : writes;
     }
 }

@@ -43,7 +43,7 @@ final class ApiTransport extends OkHttpClientFactory {
     protected OkHttpClient.Builder newOkHttpClientBuilder() {
         return super.newOkHttpClientBuilder()
                 .addInterceptor(new NoRetryWrites())
-                .addInterceptor(new BoundedAnswers(BoundedAnswers.MOST))
+                .addInterceptor(new BoundedAnswers(BoundedAnswers.MAX_BYTES))
                 .addInterceptor(streams)
                 .addNetworkInterceptor(new KeptRedirects());
     }

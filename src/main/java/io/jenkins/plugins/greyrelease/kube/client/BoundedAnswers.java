@@ -16,49 +16,49 @@ import okio.Okio;
  *
  * @param most the maximum response size in bytes
  */
-record BoundedAnswers(long most) implements Interceptor {
+record BoundedAnswers(long maxBytes) implements Interceptor {
     /** Twice the size of a single list of 5,000 pods of 25 KB each. */
-    static final long MOST = 256L << 20;
+    static final long MAX_BYTES = 256L << 20;
 
     /** Thrown if a response is too large to hold in memory. */
     static final class TooLongException extends IOException {
         private static final long serialVersionUID = 1L;
 
-        TooLongException(long most) {
-            super("it has more than " + most + " bytes");
+        TooLongException(long maxBytes) {
+            super("it has more than " + maxBytes + " bytes");
         }
     }
 
     @Override
     public Response intercept(Chain chain) throws IOException {
-        boolean endless = chain.request().header(OpenStreams.NAME) != null;
+        boolean streaming = chain.request().header(OpenStreams.NAME) != null;
         Response response = chain.proceed(chain.request());
         ResponseBody body = response.body();
-        if (endless || body == null) {
+        if (streaming || body == null) {
             return response;
         }
-        if (body.contentLength() > most) {
+        if (body.contentLength() > maxBytes) {
             response.close();
-            throw new TooLongException(most);
+            throw new TooLongException(maxBytes);
         }
-        return response.newBuilder().body(new Counted(body, most)).build();
+        return response.newBuilder().body(new Counted(body, maxBytes)).build();
     }
 
     private static final class Counted extends ResponseBody {
         private final ResponseBody body;
         private final BufferedSource source;
 
-        Counted(ResponseBody body, long most) {
+        Counted(ResponseBody body, long maxBytes) {
             this.body = body;
             this.source = Okio.buffer(new ForwardingSource(body.source()) {
-                private long left = most;
+                private long left = maxBytes;
 
                 @Override
                 public long read(Buffer sink, long bytes) throws IOException {
                     long read = super.read(sink, bytes);
                     left -= Math.max(read, 0);
                     if (left < 0) {
-                        throw new TooLongException(most);
+                        throw new TooLongException(maxBytes);
                     }
                     return read;
                 }

@@ -71,8 +71,9 @@ public record ClusterCheck(
                     ? WatchTrial.of(port, scheduler, namespaces)
                     : CompletableFuture.completedFuture(List.of()));
             return user.thenCombine(
-                            lacks, (who, missing) -> new ClusterCheck(server, who, namespaces, missing, List.of()))
-                    .thenCombine(watch, (found, silent) -> found.and(silent));
+                            lacks,
+                            (username, missing) -> new ClusterCheck(server, username, namespaces, missing, List.of()))
+                    .thenCombine(watch, (found, watchProblems) -> found.withProblems(watchProblems));
         });
     }
 
@@ -83,14 +84,14 @@ public record ClusterCheck(
                 .noneMatch(lack -> lack.right().kind().equals(Kind.DEPLOYMENT));
     }
 
-    private ClusterCheck and(List<String> silent) {
+    private ClusterCheck withProblems(List<String> watchProblems) {
         List<String> all = new ArrayList<>(server.problem().stream().toList());
-        all.addAll(silent);
+        all.addAll(watchProblems);
         return new ClusterCheck(server, user, namespaces, lacks, all);
     }
 
     /** Whether the test found no problem and no missing permission. */
-    public boolean good() {
+    public boolean isOk() {
         return problems.isEmpty() && lacks.isEmpty();
     }
 
@@ -129,18 +130,18 @@ public record ClusterCheck(
         CompletableFuture<List<RoleLacks>> all = CompletableFuture.completedFuture(List.of());
         for (Role role : roles) {
             CompletableFuture<List<Right.Lack>> ofRole = CompletableFuture.completedFuture(List.of());
-            for (String namespace : namespaces.isEmpty() || role.everywhere() ? List.of("") : namespaces) {
+            for (String namespace : namespaces.isEmpty() || role.clusterWide() ? List.of("") : namespaces) {
                 ofRole = ofRole.thenCombine(
-                        RightsReview.missing(cluster, role.rights(), namespace), ClusterCheck::joined);
+                        RightsReview.missing(cluster, role.rights(), namespace), ClusterCheck::concat);
             }
             all = all.thenCombine(
                     ofRole,
-                    (before, lacks) -> lacks.isEmpty() ? before : joined(before, List.of(new RoleLacks(role, lacks))));
+                    (before, lacks) -> lacks.isEmpty() ? before : concat(before, List.of(new RoleLacks(role, lacks))));
         }
         return all;
     }
 
-    private static <T> List<T> joined(List<T> some, List<T> more) {
+    private static <T> List<T> concat(List<T> some, List<T> more) {
         List<T> all = new ArrayList<>(some);
         all.addAll(more);
         return List.copyOf(all);

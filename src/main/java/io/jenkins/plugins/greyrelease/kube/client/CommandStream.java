@@ -28,60 +28,60 @@ import java.util.stream.Collectors;
  */
 final class CommandStream implements WebSocket.Listener {
     private static final String PROTOCOLS = "v5.channel.k8s.io, v4.channel.k8s.io";
-    private static final int OUTPUT = 1;
-    private static final int ERRORS = 2;
-    private static final int END = 3;
+    private static final int STDOUT_CHANNEL = 1;
+    private static final int STDERR_CHANNEL = 2;
+    private static final int STATUS_CHANNEL = 3;
     private static final int NORMAL_CLOSE = 1000;
 
-    private final ApiConnection line;
+    private final ApiConnection connection;
     private final PodCommand command;
     private final ApiCall call;
     private final Scheduler scheduler;
     private final CompletableFuture<PodCommand.Result> result = new CompletableFuture<>();
     private final ByteArrayOutputStream output = new ByteArrayOutputStream();
     private final ByteArrayOutputStream errors = new ByteArrayOutputStream();
-    private boolean cut;
+    private boolean truncated;
     private WebSocket socket;
 
-    CommandStream(ApiConnection line, PodCommand command, Scheduler scheduler) {
-        this.line = line;
+    CommandStream(ApiConnection connection, PodCommand command, Scheduler scheduler) {
+        this.connection = connection;
         this.command = command;
         this.scheduler = scheduler;
-        String words = command.words().stream()
+        String words = command.argv().stream()
                 .map(word -> "&command=" + ApiPaths.encoded(word))
                 .collect(Collectors.joining());
         this.call = ApiCall.get(
                 "run a command in " + Kind.POD.named(command.pod()) + " in " + command.namespace(),
-                ApiPaths.one(Kind.POD, command.namespace(), command.pod()) + "/exec?stdout=true&stderr=true&container="
-                        + ApiPaths.encoded(command.container()) + words);
+                ApiPaths.object(Kind.POD, command.namespace(), command.pod())
+                        + "/exec?stdout=true&stderr=true&container=" + ApiPaths.encoded(command.container()) + words);
     }
 
     CompletableFuture<PodCommand.Result> run() {
         Scheduler.Timer timer = scheduler.after(
-                command.limit(),
+                command.timeout(),
                 () -> end(new KubeException(
-                        line.answers().cluster(),
-                        call.doing(),
+                        connection.errors().cluster(),
+                        call.operation(),
                         Reason.TIMEOUT,
                         0,
-                        "it took longer than " + command.limit().toSeconds() + " s, and may still run there")));
+                        "it took longer than " + command.timeout().toSeconds() + " s, and may still run there")));
         result.whenComplete((done, failure) -> {
             timer.cancel();
             close();
         });
-        line.sessions().get().whenComplete((session, problem) -> {
+        connection.sessions().get().whenComplete((session, problem) -> {
             if (problem == null) {
                 open(session, true);
             } else {
-                end(line.answers().failure(call, problem));
+                end(connection.errors().failure(call, problem));
             }
         });
         return result;
     }
 
-    /** @param again whether to retry once with new credentials */
-    private void open(ApiSession session, boolean again) {
-        IntConsumer ended = line.calls().sent(call);
+    /** @param mayReauthenticate whether to retry once with new credentials */
+    private void open(ApiSession session, boolean mayReauthenticate) {
+        IntConsumer ended = connection.calls().sent(call);
         try {
             WebSocket.Builder request = session.clients()
                     .first()
@@ -90,36 +90,36 @@ final class CommandStream implements WebSocket.Listener {
                     .subprotocol(PROTOCOLS);
             session.endpoint().authorization().ifPresent(value -> request.header("Authorization", value));
             request.buildAsync(this).whenComplete((opened, failure) -> {
-                Optional<Integer> refused = refusal(failure);
+                Optional<Integer> refused = handshakeStatus(failure);
                 ended.accept(failure == null ? 101 : refused.orElse(0));
                 if (failure == null) {
                     opened(opened);
-                } else if (refused.filter(code -> code == 401).isPresent() && again) {
-                    signInAgain(session);
+                } else if (refused.filter(code -> code == 401).isPresent() && mayReauthenticate) {
+                    reauthenticate(session);
                 } else {
-                    end(refused.map(this::refused)
-                            .orElseGet(() -> line.answers().failure(call, failure)));
+                    end(refused.map(this::handshakeError)
+                            .orElseGet(() -> connection.errors().failure(call, failure)));
                 }
             });
         } catch (RuntimeException e) {
             // the session has just been closed, or its URL is invalid
-            end(line.answers().failure(call, e));
+            end(connection.errors().failure(call, e));
         }
     }
 
-    private void signInAgain(ApiSession session) {
-        line.sessions().refused(session).whenComplete((renewed, problem) -> {
+    private void reauthenticate(ApiSession session) {
+        connection.sessions().onUnauthorized(session).whenComplete((renewed, problem) -> {
             if (problem != null) {
-                end(line.answers().failure(call, problem));
+                end(connection.errors().failure(call, problem));
             } else if (renewed == session) {
-                end(refused(401));
+                end(handshakeError(401));
             } else {
                 open(renewed, false);
             }
         });
     }
 
-    private static Optional<Integer> refusal(Throwable failure) {
+    private static Optional<Integer> handshakeStatus(Throwable failure) {
         return failure != null && Causes.of(failure) instanceof WebSocketHandshakeException handshake
                 ? Optional.of(handshake.getResponse().code())
                 : Optional.empty();
@@ -129,7 +129,7 @@ final class CommandStream implements WebSocket.Listener {
      * Derives a message from the status code, because the transport discards the body of a rejected WebSocket
      * handshake.
      */
-    private KubeException refused(int code) {
+    private KubeException handshakeError(int code) {
         String words =
                 switch (code) {
                     case 401 -> "Unauthorized";
@@ -140,11 +140,11 @@ final class CommandStream implements WebSocket.Listener {
                         "the server answered " + code + " and opened no WebSocket. A proxy in front of the API server"
                                 + " has to pass WebSockets on";
                 };
-        return line.answers().refusal(call, code, words);
+        return connection.errors().refusal(call, code, words);
     }
 
     private void opened(WebSocket opened) {
-        line.reach().answered();
+        connection.state().onResponse();
         synchronized (this) {
             socket = opened;
         }
@@ -167,11 +167,11 @@ final class CommandStream implements WebSocket.Listener {
     public void onMessage(WebSocket from, ByteBuffer message) {
         if (message.hasRemaining()) {
             int channel = message.get();
-            if (channel == OUTPUT) {
+            if (channel == STDOUT_CHANNEL) {
                 keep(output, message);
-            } else if (channel == ERRORS) {
+            } else if (channel == STDERR_CHANNEL) {
                 keep(errors, message);
-            } else if (channel == END) {
+            } else if (channel == STATUS_CHANNEL) {
                 status(StandardCharsets.UTF_8.decode(message).toString());
             }
         }
@@ -179,8 +179,8 @@ final class CommandStream implements WebSocket.Listener {
     }
 
     private void keep(ByteArrayOutputStream into, ByteBuffer message) {
-        int room = Math.min(command.most() - into.size(), message.remaining());
-        cut |= room < message.remaining();
+        int room = Math.min(command.maxOutputBytes() - into.size(), message.remaining());
+        truncated |= room < message.remaining();
         byte[] bytes = new byte[room];
         message.get(bytes);
         into.writeBytes(bytes);
@@ -198,26 +198,30 @@ final class CommandStream implements WebSocket.Listener {
                         .path("message")
                         .asInt(1));
             } else {
-                end(line.answers().refusal(call, 500, status.path("message").asText()));
+                end(connection
+                        .errors()
+                        .refusal(call, 500, status.path("message").asText()));
             }
         } catch (IOException e) {
-            end(line.answers().unreadable(call, 101, e));
+            end(connection.errors().unreadable(call, 101, e));
         }
     }
 
     private void ended(int exitCode) {
         result.complete(new PodCommand.Result(
-                exitCode, output.toString(StandardCharsets.UTF_8), errors.toString(StandardCharsets.UTF_8), cut));
+                exitCode, output.toString(StandardCharsets.UTF_8), errors.toString(StandardCharsets.UTF_8), truncated));
     }
 
     @Override
     public void onClose(WebSocket from, int code, String reason) {
-        end(line.answers().unreachable(call, "the connection was closed before the command ended; it may still run"));
+        end(connection
+                .errors()
+                .unreachable(call, "the connection was closed before the command ended; it may still run"));
     }
 
     @Override
     public void onError(WebSocket from, Throwable failure) {
-        end(line.answers().failure(call, failure));
+        end(connection.errors().failure(call, failure));
     }
 
     private void end(KubeException cause) {

@@ -29,7 +29,7 @@ final class ConnectionState {
         this.cluster = cluster;
     }
 
-    void answered() {
+    void onResponse() {
         log(Logged.WELL, "cluster " + cluster + " answers again");
     }
 
@@ -41,7 +41,7 @@ final class ConnectionState {
         if (cause.status() == UNAUTHORIZED) {
             log(Logged.UNKNOWN_LOGIN, cause.getMessage() + "; it refuses the credentials that are configured for it");
         } else if (cause.status() > 0) {
-            answered();
+            onResponse();
         } else {
             log(Logged.SILENT, cause.getMessage());
         }
@@ -52,13 +52,13 @@ final class ConnectionState {
         closed = true;
     }
 
-    private void log(Logged now, String words) {
+    private void log(Logged now, String message) {
         synchronized (this) {
             if (closed || logged == now) {
                 return;
             }
             logged = now;
         }
-        LOG.line(now == Logged.WELL ? Level.INFO : Level.WARNING, () -> words);
+        LOG.line(now == Logged.WELL ? Level.INFO : Level.WARNING, () -> message);
     }
 }

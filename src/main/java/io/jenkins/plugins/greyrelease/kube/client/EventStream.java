@@ -13,9 +13,9 @@ final class EventStream<T extends HasMetadata> extends LineStream {
     private final Kind<T> kind;
     private final WatchListener<T> listener;
 
-    /** @param length the watch timeout requested from the server */
-    EventStream(ApiConnection line, ApiCall call, Duration length, Kind<T> kind, WatchListener<T> listener) {
-        super(line, call, length);
+    /** @param timeout the watch timeout requested from the server */
+    EventStream(ApiConnection connection, ApiCall call, Duration timeout, Kind<T> kind, WatchListener<T> listener) {
+        super(connection, call, timeout);
         this.kind = kind;
         this.listener = listener;
     }
@@ -46,7 +46,7 @@ final class EventStream<T extends HasMetadata> extends LineStream {
 
     @Override
     void ended(byte[] rest) {
-        end(line().answers().unreachable(call(), "the server ended the watch"));
+        end(line().errors().unreachable(call(), "the server ended the watch"));
     }
 
     @Override

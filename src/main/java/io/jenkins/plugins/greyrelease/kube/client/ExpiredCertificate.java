@@ -15,7 +15,7 @@ final class ExpiredCertificate {
     private ExpiredCertificate() {}
 
     /** Returns an error message if the client certificate has expired, otherwise empty. */
-    static Optional<String> ours(String pem) {
+    static Optional<String> ofClient(String pem) {
         try {
             X509Certificate certificate = (X509Certificate) CertificateFactory.getInstance("X.509")
                     .generateCertificate(new ByteArrayInputStream(pem.getBytes(StandardCharsets.UTF_8)));

@@ -20,7 +20,7 @@ import java.util.Optional;
  */
 final class FieldOwners {
     /** The field manager of our writes. */
-    static final String US = "grey-release";
+    static final String MANAGER = "grey-release";
 
     private static final String FIELDS = "fieldsV1";
     private static final String ITEM = "k:";
@@ -33,11 +33,11 @@ final class FieldOwners {
      * @param object the object as the server sent it
      * @return empty if this plugin owns no field
      */
-    static Optional<ArrayNode> givenUp(JsonNode object) {
+    static Optional<ArrayNode> withoutOurFields(JsonNode object) {
         List<ObjectNode> others = new ArrayList<>();
         List<JsonNode> ours = new ArrayList<>();
         for (JsonNode entry : object.path("metadata").path("managedFields")) {
-            if (entry.path("manager").asText().equals(US)
+            if (entry.path("manager").asText().equals(MANAGER)
                     && entry.path("subresource").asText().isEmpty()) {
                 ours.add(entry.path(FIELDS));
             } else {
@@ -48,7 +48,7 @@ final class FieldOwners {
             return Optional.empty();
         }
         List<JsonNode> sets = others.stream().map(each -> each.path(FIELDS)).toList();
-        ours.forEach(fields -> give(fields, sets, false));
+        ours.forEach(fields -> transfer(fields, sets, false));
         ArrayNode entries = JsonNodeFactory.instance.arrayNode().addAll(others);
         if (entries.isEmpty()) {
             // the server ignores an empty list; a single empty entry clears all ownership
@@ -61,17 +61,17 @@ final class FieldOwners {
      * Walks our field set in parallel with those of the other managers, and transfers our fields to them.
      *
      * @param theirs the other managers' field sets that contain the current path
-     * @param item whether the current path is inside a list item
+     * @param inListItem whether the current path is inside a list item
      */
-    private static void give(JsonNode ours, List<JsonNode> theirs, boolean item) {
+    private static void transfer(JsonNode ours, List<JsonNode> theirs, boolean inListItem) {
         for (Map.Entry<String, JsonNode> field : ours.properties()) {
             List<JsonNode> inside = theirs.stream()
                     .map(each -> each.path(field.getKey()))
                     .filter(JsonNode::isObject)
                     .toList();
             if (!inside.isEmpty() && !field.getValue().isEmpty()) {
-                give(field.getValue(), inside, item || field.getKey().startsWith(ITEM));
-            } else if (item && theirs.size() == 1) {
+                transfer(field.getValue(), inside, inListItem || field.getKey().startsWith(ITEM));
+            } else if (inListItem && theirs.size() == 1) {
                 ((ObjectNode) theirs.get(0)).set(field.getKey(), field.getValue());
             }
         }

@@ -22,45 +22,45 @@ final class JsonDifference {
     /**
      * Returns the patch. The server rejects it with CONFLICT if the object has changed since it was read.
      *
-     * @param seen the observed object; its {@code metadata.resourceVersion}, if present, becomes a precondition
+     * @param observed the observed object; its {@code metadata.resourceVersion}, if present, becomes a precondition
      */
-    static String patch(JsonNode seen, JsonNode wanted) {
+    static String patch(JsonNode observed, JsonNode desired) {
         JsonDifference difference = new JsonDifference();
-        JsonNode version = seen.path("metadata").path("resourceVersion");
+        JsonNode version = observed.path("metadata").path("resourceVersion");
         if (version.isTextual()) {
             // Use "replace" instead of "test", because a failed test returns 422, the same as an invalid object.
             difference.operation("replace", "/metadata/resourceVersion").set("value", version);
         }
-        difference.compare("", seen, wanted);
+        difference.compare("", observed, desired);
         return difference.operations.toString();
     }
 
-    private void compare(String path, JsonNode seen, JsonNode wanted) {
-        if (seen.equals(wanted)) {
+    private void compare(String path, JsonNode observed, JsonNode desired) {
+        if (observed.equals(desired)) {
             return;
         }
-        if (seen.isObject() && wanted.isObject()) {
-            fields(path, seen, wanted);
-        } else if (seen.isArray() && wanted.isArray() && seen.size() == wanted.size()) {
-            for (int i = 0; i < seen.size(); i++) {
-                compare(path + "/" + i, seen.get(i), wanted.get(i));
+        if (observed.isObject() && desired.isObject()) {
+            fields(path, observed, desired);
+        } else if (observed.isArray() && desired.isArray() && observed.size() == desired.size()) {
+            for (int i = 0; i < observed.size(); i++) {
+                compare(path + "/" + i, observed.get(i), desired.get(i));
             }
         } else {
-            operation("replace", path).set("value", wanted);
+            operation("replace", path).set("value", desired);
         }
     }
 
-    private void fields(String path, JsonNode seen, JsonNode wanted) {
-        for (Map.Entry<String, JsonNode> field : seen.properties()) {
+    private void fields(String path, JsonNode observed, JsonNode desired) {
+        for (Map.Entry<String, JsonNode> field : observed.properties()) {
             String inside = path + "/" + escaped(field.getKey());
-            if (wanted.has(field.getKey())) {
-                compare(inside, field.getValue(), wanted.get(field.getKey()));
+            if (desired.has(field.getKey())) {
+                compare(inside, field.getValue(), desired.get(field.getKey()));
             } else {
                 operation("remove", inside);
             }
         }
-        for (Map.Entry<String, JsonNode> field : wanted.properties()) {
-            if (!seen.has(field.getKey())) {
+        for (Map.Entry<String, JsonNode> field : desired.properties()) {
+            if (!observed.has(field.getKey())) {
                 operation("add", path + "/" + escaped(field.getKey())).set("value", field.getValue());
             }
         }

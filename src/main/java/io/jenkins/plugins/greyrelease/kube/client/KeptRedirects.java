@@ -16,12 +16,12 @@ final class KeptRedirects implements Interceptor {
 
     @Override
     public Response intercept(Chain chain) throws IOException {
-        Response answer = chain.proceed(chain.request());
-        if (!answer.isRedirect() || !chain.request().url().encodedPath().contains(PROXY)) {
-            return answer;
+        Response response = chain.proceed(chain.request());
+        if (!response.isRedirect() || !chain.request().url().encodedPath().contains(PROXY)) {
+            return response;
         }
-        answer.close();
-        return answer.newBuilder()
+        response.close();
+        return response.newBuilder()
                 .code(200)
                 .body(ResponseBody.create("{}", MediaType.get(ApiCall.JSON)))
                 .build();

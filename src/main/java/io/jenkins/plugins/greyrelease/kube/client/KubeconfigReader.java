@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
  * requested one is missing, which would send the release to the wrong cluster.
  */
 final class KubeconfigReader {
-    private static final Pattern ADDRESS = Pattern.compile("https?://[A-Za-z0-9._:\\[\\]%-]+(/[^\\s?#]*)?");
+    private static final Pattern URL_PATTERN = Pattern.compile("https?://[A-Za-z0-9._:\\[\\]%-]+(/[^\\s?#]*)?");
 
     private final String name;
     private final List<KubeconfigPart> parts;
@@ -39,18 +39,18 @@ final class KubeconfigReader {
     }
 
     ApiEndpoint endpoint(String wanted) {
-        Entry<Context> context = one("context", wanted, KubeconfigPart::contexts);
+        Entry<Context> context = find("context", wanted, KubeconfigPart::contexts);
         Entry<Cluster> cluster =
-                one("cluster", context.named("cluster", Context::getCluster), KubeconfigPart::clusters);
-        Entry<AuthInfo> user = one("user", context.named("user", Context::getUser), KubeconfigPart::users);
-        refuse(user);
+                find("cluster", context.named("cluster", Context::getCluster), KubeconfigPart::clusters);
+        Entry<AuthInfo> user = find("user", context.named("user", Context::getUser), KubeconfigPart::users);
+        rejectUnsupportedAuth(user);
         Cluster to = cluster.value();
-        AuthInfo who = user.value();
+        AuthInfo authInfo = user.value();
         ApiEndpoint.Connection connection = new ApiEndpoint.Connection(
                 ApiEndpoint.trimmed(server(cluster)),
                 cluster.pem("certificate-authority", to.getCertificateAuthorityData(), to.getCertificateAuthority()),
-                user.pem("client-certificate", who.getClientCertificateData(), who.getClientCertificate()),
-                user.pem("client-key", who.getClientKeyData(), who.getClientKey()),
+                user.pem("client-certificate", authInfo.getClientCertificateData(), authInfo.getClientCertificate()),
+                user.pem("client-key", authInfo.getClientKeyData(), authInfo.getClientKey()),
                 Boolean.TRUE.equals(to.getInsecureSkipTlsVerify()),
                 text(to.getProxyUrl()));
         return new ApiEndpoint(connection, authorization(user));
@@ -58,18 +58,18 @@ final class KubeconfigReader {
 
     /** Returns the server URL. The error for an invalid URL does not quote it, because it may contain a password. */
     private static String server(Entry<Cluster> cluster) {
-        String server =
-                text(cluster.value().getServer()).orElseThrow(() -> cluster.wrong("cluster", "has no server address"));
+        String server = text(cluster.value().getServer())
+                .orElseThrow(() -> cluster.invalid("cluster", "has no server address"));
         if (Redaction.hasUserInfo(server)) {
-            throw cluster.wrong("cluster", "has a user or password in its server address; give the user a token");
+            throw cluster.invalid("cluster", "has a user or password in its server address; give the user a token");
         }
-        if (!ADDRESS.matcher(server).matches()) {
-            throw cluster.wrong("cluster", "has a server address that is none, such as https://gd9-a.example:6443");
+        if (!URL_PATTERN.matcher(server).matches()) {
+            throw cluster.invalid("cluster", "has a server address that is none, such as https://gd9-a.example:6443");
         }
         return server;
     }
 
-    private <T> Entry<T> one(String what, String wanted, Function<KubeconfigPart, Map<String, T>> all) {
+    private <T> Entry<T> find(String what, String wanted, Function<KubeconfigPart, Map<String, T>> all) {
         for (KubeconfigPart part : parts) {
             T found = all.apply(part).get(wanted);
             if (found != null) {
@@ -89,25 +89,26 @@ final class KubeconfigReader {
                 .toList();
     }
 
-    private static void refuse(Entry<AuthInfo> user) {
+    private static void rejectUnsupportedAuth(Entry<AuthInfo> user) {
         if (user.value().getExec() != null) {
-            throw user.wrong("user", "signs in with a command (exec); use a token or a client certificate");
+            throw user.invalid("user", "signs in with a command (exec); use a token or a client certificate");
         }
         if (user.value().getAuthProvider() != null) {
-            throw user.wrong("user", "has an auth-provider, which Kubernetes has dropped; use a token");
+            throw user.invalid("user", "has an auth-provider, which Kubernetes has dropped; use a token");
         }
     }
 
     private static Optional<String> authorization(Entry<AuthInfo> user) {
-        AuthInfo who = user.value();
-        Optional<String> token = text(who.getToken()).or(() -> user.file("tokenFile", who.getTokenFile()));
+        AuthInfo authInfo = user.value();
+        Optional<String> token = text(authInfo.getToken()).or(() -> user.file("tokenFile", authInfo.getTokenFile()));
         if (token.isPresent()) {
             return token.map(t -> "Bearer " + t.strip());
         }
-        return text(who.getUsername())
+        return text(authInfo.getUsername())
                 .map(username -> "Basic "
                         + Base64.getEncoder()
-                                .encodeToString((username + ":" + who.getPassword()).getBytes(StandardCharsets.UTF_8)));
+                                .encodeToString(
+                                        (username + ":" + authInfo.getPassword()).getBytes(StandardCharsets.UTF_8)));
     }
 
     private static Optional<String> text(String value) {
@@ -118,7 +119,7 @@ final class KubeconfigReader {
     private record Entry<T>(KubeconfigPart part, T value) {
 
         String named(String what, Function<T, String> name) {
-            return text(name.apply(value)).orElseThrow(() -> wrong("context", "names no " + what));
+            return text(name.apply(value)).orElseThrow(() -> invalid("context", "names no " + what));
         }
 
         Optional<String> pem(String key, String data, String path) {
@@ -142,7 +143,7 @@ final class KubeconfigReader {
             return Optional.of(ApiEndpoints.text(from.resolveSibling(path)));
         }
 
-        LoginException wrong(String what, String problem) {
+        LoginException invalid(String what, String problem) {
             return new LoginException(part.name() + ": the " + what + " " + problem);
         }
     }

@@ -31,18 +31,18 @@ import java.util.concurrent.CompletableFuture;
 /** The client for a real cluster. It connects on the first call. */
 final class KubernetesCluster implements Cluster, AutoCloseable {
     /** The minimum watch timeout. Each watch adds an offset, so that they do not all end at once. */
-    private static final int SHORTEST_WATCH_SECONDS = 240;
+    private static final int MIN_WATCH_SECONDS = 240;
 
     private static final int SPREAD_SECONDS = 120;
 
     private final String name;
-    private final ApiConnection line;
+    private final ApiConnection connection;
     private final Scheduler scheduler;
 
-    KubernetesCluster(String name, ApiSessions sessions, Scheduler scheduler, ApiTimeouts patience) {
+    KubernetesCluster(String name, ApiSessions sessions, Scheduler scheduler, ApiTimeouts timeouts) {
         this.name = name;
         this.scheduler = scheduler;
-        this.line = new ApiConnection(name, sessions, scheduler, patience);
+        this.connection = new ApiConnection(name, sessions, scheduler, timeouts);
     }
 
     @Override
@@ -52,54 +52,57 @@ final class KubernetesCluster implements Cluster, AutoCloseable {
 
     /** The server's version and clock. */
     CompletableFuture<ServerFacts> about() {
-        Instant asked = scheduler.now();
-        return line.sessions()
+        Instant sentAt = scheduler.now();
+        return connection
+                .sessions()
                 .get()
                 .thenCompose(session ->
-                        line.sendWhole(ApiCall.get("ask for its version", "/version"), (answer, response) -> {
-                            Instant between = asked.plus(
-                                    Duration.between(asked, scheduler.now()).dividedBy(2));
+                        connection.sendWhole(ApiCall.get("ask for its version", "/version"), (answer, response) -> {
+                            Instant midpoint = sentAt.plus(
+                                    Duration.between(sentAt, scheduler.now()).dividedBy(2));
                             return new ServerFacts(
                                     answer.path("gitVersion").asText("unknown"),
-                                    ServerFacts.ahead(response.header("Date"), between),
-                                    session.endpoint().connection().exposed());
+                                    ServerFacts.ahead(response.header("Date"), midpoint),
+                                    session.endpoint().connection().securityWarning());
                         }));
     }
 
     @Override
     public <T extends HasMetadata> CompletableFuture<T> get(Kind<T> kind, String namespace, String name) {
-        ApiCall call = ApiCall.get(doing("get", kind, namespace, name), ApiPaths.one(kind, namespace, name));
-        return line.send(call, answer -> ObjectCodec.read(kind, answer));
+        ApiCall call =
+                ApiCall.get(describeOperation("get", kind, namespace, name), ApiPaths.object(kind, namespace, name));
+        return connection.send(call, answer -> ObjectCodec.read(kind, answer));
     }
 
     @Override
     public <T extends HasMetadata> CompletableFuture<List<ManagedFieldsEntry>> owners(
             Kind<T> kind, String namespace, String name) {
-        ApiCall call = ApiCall.get(doing("get", kind, namespace, name), ApiPaths.one(kind, namespace, name));
-        return line.send(call, ObjectCodec::owners);
+        ApiCall call =
+                ApiCall.get(describeOperation("get", kind, namespace, name), ApiPaths.object(kind, namespace, name));
+        return connection.send(call, ObjectCodec::owners);
     }
 
     @Override
     public <T extends HasMetadata> CompletableFuture<Listing<T>> list(
             Kind<T> kind, String namespace, LabelSelector selector) {
-        String selected = ApiPaths.selected(selector);
+        String selected = ApiPaths.selectorParameter(selector);
         return ListPages.of(
-                line,
+                connection,
                 kind,
-                doing("list", kind, namespace, null),
-                ApiPaths.all(kind, namespace) + (selected.isEmpty() ? "" : "?" + selected));
+                describeOperation("list", kind, namespace, null),
+                ApiPaths.collection(kind, namespace) + (selected.isEmpty() ? "" : "?" + selected));
     }
 
     @Override
     public <T extends HasMetadata> Watch watch(
             Kind<T> kind, String namespace, LabelSelector selector, String resourceVersion, WatchListener<T> listener) {
-        String selected = ApiPaths.selected(selector);
-        int seconds = SHORTEST_WATCH_SECONDS + Math.floorMod((namespace + kind).hashCode(), SPREAD_SECONDS);
-        String path = ApiPaths.all(kind, namespace) + "?watch=true&allowWatchBookmarks=true&resourceVersion="
+        String selected = ApiPaths.selectorParameter(selector);
+        int seconds = MIN_WATCH_SECONDS + Math.floorMod((namespace + kind).hashCode(), SPREAD_SECONDS);
+        String path = ApiPaths.collection(kind, namespace) + "?watch=true&allowWatchBookmarks=true&resourceVersion="
                 + ApiPaths.encoded(resourceVersion) + "&timeoutSeconds=" + seconds
                 + (selected.isEmpty() ? "" : "&" + selected);
-        ApiCall call = ApiCall.get(doing("watch", kind, namespace, null), path);
-        EventStream<T> stream = new EventStream<>(line, call, Duration.ofSeconds(seconds), kind, listener);
+        ApiCall call = ApiCall.get(describeOperation("watch", kind, namespace, null), path);
+        EventStream<T> stream = new EventStream<>(connection, call, Duration.ofSeconds(seconds), kind, listener);
         stream.open(scheduler);
         return stream;
     }
@@ -110,28 +113,29 @@ final class KubernetesCluster implements Cluster, AutoCloseable {
         ObjectMeta meta = object.getMetadata() == null ? new ObjectMeta() : object.getMetadata();
         String namespace = meta.getNamespace();
         ApiCall call = ApiCall.of(
-                doing("create", kind, namespace, meta.getName()),
+                describeOperation("create", kind, namespace, meta.getName()),
                 "POST",
-                ApiPaths.all(kind, namespace == null ? "default" : namespace) + ApiPaths.write(options),
+                ApiPaths.collection(kind, namespace == null ? "default" : namespace) + ApiPaths.write(options),
                 ObjectCodec.text(object));
-        return line.send(call, answer -> ObjectCodec.read(kind, answer));
+        return connection.send(call, answer -> ObjectCodec.read(kind, answer));
     }
 
     @Override
     public <T extends HasMetadata> CompletableFuture<T> update(Kind<T> kind, T seen, T wanted, WriteOptions options) {
         String namespace = seen.getMetadata().getNamespace();
         String named = seen.getMetadata().getName();
-        String doing = doing("update", kind, namespace, named);
-        String path = ApiPaths.one(kind, namespace, named) + ApiPaths.write(options);
+        String operation = describeOperation("update", kind, namespace, named);
+        String path = ApiPaths.object(kind, namespace, named) + ApiPaths.write(options);
         String difference = JsonDifference.patch(ObjectCodec.tree(seen), ObjectCodec.tree(wanted));
-        ApiCall patch = new ApiCall(doing, "PATCH", path, ApiCall.JSON_PATCH, difference);
+        ApiCall patch = new ApiCall(operation, "PATCH", path, ApiCall.JSON_PATCH, difference);
         CompletableFuture<T> result = new CompletableFuture<>();
-        ObjectChanges changes = new ObjectChanges(line);
+        ObjectChanges changes = new ObjectChanges(connection);
         changes.send(kind, patch, options).whenComplete((changed, failure) -> {
-            if (failure instanceof KubeException refusal && refusal.reason() == KubeException.Reason.FORBIDDEN) {
+            if (failure instanceof KubeException error && error.reason() == KubeException.Reason.FORBIDDEN) {
                 // roles from older versions of this plugin allow "update" but not "patch"
                 Futures.pass(
-                        changes.send(kind, ApiCall.of(doing, "PUT", path, ObjectCodec.text(wanted)), options), result);
+                        changes.send(kind, ApiCall.of(operation, "PUT", path, ObjectCodec.text(wanted)), options),
+                        result);
             } else {
                 Futures.complete(result, changed, failure);
             }
@@ -149,26 +153,28 @@ final class KubernetesCluster implements Cluster, AutoCloseable {
                     case STRATEGIC -> "application/strategic-merge-patch+json";
                 };
         ApiCall call = new ApiCall(
-                doing("patch", kind, namespace, name),
+                describeOperation("patch", kind, namespace, name),
                 "PATCH",
-                ApiPaths.one(kind, namespace, name) + ApiPaths.write(options),
+                ApiPaths.object(kind, namespace, name) + ApiPaths.write(options),
                 type,
                 patch.body());
-        return new ObjectChanges(line).send(kind, call, options);
+        return new ObjectChanges(connection).send(kind, call, options);
     }
 
     @Override
     public <T extends HasMetadata> CompletableFuture<T> scale(
             Kind<T> kind, String namespace, String name, int replicas) {
         ApiCall call = new ApiCall(
-                doing("scale", kind, namespace, name),
+                describeOperation("scale", kind, namespace, name),
                 "PATCH",
-                ApiPaths.one(kind, namespace, name) + "/scale" + ApiPaths.write(WriteOptions.FOR_REAL),
+                ApiPaths.object(kind, namespace, name) + "/scale" + ApiPaths.write(WriteOptions.FOR_REAL),
                 "application/merge-patch+json",
                 "{\"spec\":{\"replicas\":" + replicas + "}}");
         CompletableFuture<T> result = new CompletableFuture<>();
         Futures.onSuccess(
-                line.send(call, answer -> answer), result, scale -> Futures.pass(get(kind, namespace, name), result));
+                connection.send(call, answer -> answer),
+                result,
+                scale -> Futures.pass(get(kind, namespace, name), result));
         return result;
     }
 
@@ -176,11 +182,11 @@ final class KubernetesCluster implements Cluster, AutoCloseable {
     public <T extends HasMetadata> CompletableFuture<Void> delete(
             Kind<T> kind, String namespace, String name, DeleteOptions options) {
         ApiCall call = ApiCall.of(
-                doing("delete", kind, namespace, name),
+                describeOperation("delete", kind, namespace, name),
                 "DELETE",
-                ApiPaths.one(kind, namespace, name),
+                ApiPaths.object(kind, namespace, name),
                 ObjectCodec.text(body(options)));
-        return line.send(call, answer -> null);
+        return connection.send(call, answer -> null);
     }
 
     @Override
@@ -190,24 +196,24 @@ final class KubernetesCluster implements Cluster, AutoCloseable {
         eviction.putObject("metadata").put("name", pod).put("namespace", namespace);
         eviction.set("deleteOptions", body(options));
         ApiCall call = ApiCall.of(
-                doing("evict", Kind.POD, namespace, pod),
+                describeOperation("evict", Kind.POD, namespace, pod),
                 "POST",
-                ApiPaths.one(Kind.POD, namespace, pod) + "/eviction",
+                ApiPaths.object(Kind.POD, namespace, pod) + "/eviction",
                 ObjectCodec.text(eviction));
-        return line.send(call, answer -> null);
+        return connection.send(call, answer -> null);
     }
 
     @Override
     public CompletableFuture<String> redirect(PodRequest request) {
         ApiCall call = new ApiCall(
-                doing("ask", Kind.POD, request.namespace(), request.pod()),
+                describeOperation("ask", Kind.POD, request.namespace(), request.pod()),
                 "GET",
-                ApiPaths.all(Kind.POD, request.namespace()) + "/" + request.pod() + ":" + request.port()
+                ApiPaths.collection(Kind.POD, request.namespace()) + "/" + request.pod() + ":" + request.port()
                         + KeptRedirects.PROXY + request.path().substring(1),
                 null,
                 null,
                 request.headers());
-        return line.sendWhole(call, (answer, response) -> {
+        return connection.sendWhole(call, (answer, response) -> {
             String location = response.header("Location");
             if (location == null) {
                 throw new IOException("no redirect");
@@ -218,20 +224,20 @@ final class KubernetesCluster implements Cluster, AutoCloseable {
 
     @Override
     public CompletableFuture<PodCommand.Result> exec(PodCommand command) {
-        return new CommandStream(line, command, scheduler).run();
+        return new CommandStream(connection, command, scheduler).run();
     }
 
     @Override
     public Watch log(LogSource source, LogListener listener) {
-        String path =
-                ApiPaths.one(Kind.POD, source.namespace(), source.pod()) + "/log?follow=true&timestamps=true&container="
-                        + ApiPaths.encoded(source.container())
-                        + source.since()
-                                .map(at -> "&sinceTime=" + ApiPaths.encoded(at.toString()))
-                                .orElse("");
+        String path = ApiPaths.object(Kind.POD, source.namespace(), source.pod())
+                + "/log?follow=true&timestamps=true&container="
+                + ApiPaths.encoded(source.container())
+                + source.since()
+                        .map(at -> "&sinceTime=" + ApiPaths.encoded(at.toString()))
+                        .orElse("");
         LogStream stream = new LogStream(
-                line,
-                ApiCall.get(doing("read the log of", Kind.POD, source.namespace(), source.pod()), path),
+                connection,
+                ApiCall.get(describeOperation("read the log of", Kind.POD, source.namespace(), source.pod()), path),
                 listener);
         stream.open(scheduler);
         return stream;
@@ -239,7 +245,7 @@ final class KubernetesCluster implements Cluster, AutoCloseable {
 
     @Override
     public void close() {
-        line.close();
+        connection.close();
     }
 
     @Override
@@ -263,7 +269,7 @@ final class KubernetesCluster implements Cluster, AutoCloseable {
     }
 
     /** Describes an operation, such as {@code update deployment/cart in shop}. */
-    private static String doing(String verb, Kind<?> kind, String namespace, String name) {
+    private static String describeOperation(String verb, Kind<?> kind, String namespace, String name) {
         String target = name == null ? kind.plural() : kind.named(name);
         return verb + " " + target + (kind.namespaced() && namespace != null ? " in " + namespace : "");
     }

@@ -21,7 +21,7 @@ import java.util.function.Function;
  */
 public final class KubernetesFleet implements AutoCloseable {
     /** The number of threads that read credentials, so that one can hang without delaying the other clusters. */
-    private static final int LOGINS = 4;
+    private static final int LOGIN_THREADS = 4;
 
     private final List<KubernetesCluster> clusters = new ArrayList<>();
     private final ThreadPoolExecutor blocking;
@@ -35,24 +35,25 @@ public final class KubernetesFleet implements AutoCloseable {
      *     message gives the reason and contains no secrets.
      */
     public KubernetesFleet(FleetSpec spec, Function<ClusterSpec, ClusterLogin> logins, Scheduler scheduler) {
-        this(spec, logins, scheduler, ApiTimeouts.USUAL);
+        this(spec, logins, scheduler, ApiTimeouts.DEFAULT);
     }
 
-    /** @param patience the response timeouts */
+    /** @param timeouts the response timeouts */
     public KubernetesFleet(
-            FleetSpec spec, Function<ClusterSpec, ClusterLogin> logins, Scheduler scheduler, ApiTimeouts patience) {
-        blocking = new ThreadPoolExecutor(LOGINS, LOGINS, 30, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), work -> {
-            Thread thread = new Thread(work, "grey-release-login");
-            thread.setDaemon(true);
-            thread.setContextClassLoader(KubernetesFleet.class.getClassLoader());
-            return thread;
-        });
+            FleetSpec spec, Function<ClusterSpec, ClusterLogin> logins, Scheduler scheduler, ApiTimeouts timeouts) {
+        blocking = new ThreadPoolExecutor(
+                LOGIN_THREADS, LOGIN_THREADS, 30, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), work -> {
+                    Thread thread = new Thread(work, "grey-release-login");
+                    thread.setDaemon(true);
+                    thread.setContextClassLoader(KubernetesFleet.class.getClassLoader());
+                    return thread;
+                });
         blocking.allowCoreThreadTimeOut(true);
         blocking.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
         List<FleetMember> members = new ArrayList<>();
         for (ClusterSpec each : spec.clusters()) {
             ApiSessions sessions = new ApiSessions(each.name(), () -> logins.apply(each), scheduler, blocking);
-            KubernetesCluster cluster = new KubernetesCluster(each.name(), sessions, scheduler, patience);
+            KubernetesCluster cluster = new KubernetesCluster(each.name(), sessions, scheduler, timeouts);
             clusters.add(cluster);
             members.add(new FleetMember(each, cluster));
         }

@@ -62,7 +62,7 @@ final class LazyFields extends BeanDeserializerModifier {
     private static final class OnFirstUse extends JsonDeserializer<Object> {
         private final JavaType type;
         private final transient BeanProperty field;
-        private volatile JsonDeserializer<Object> found;
+        private volatile JsonDeserializer<Object> delegate;
 
         OnFirstUse(JavaType type, BeanProperty field) {
             this.type = type;
@@ -71,12 +71,12 @@ final class LazyFields extends BeanDeserializerModifier {
 
         @Override
         public Object deserialize(JsonParser parser, DeserializationContext context) throws IOException {
-            return found(context).deserialize(parser, context);
+            return delegate(context).deserialize(parser, context);
         }
 
         @Override
         public Object getNullValue(DeserializationContext context) throws JsonMappingException {
-            return found(context).getNullValue(context);
+            return delegate(context).getNullValue(context);
         }
 
         @Override
@@ -86,12 +86,12 @@ final class LazyFields extends BeanDeserializerModifier {
 
         /** Two threads may race to look up the deserializer. Either result is valid. */
         @SuppressWarnings("unchecked")
-        private JsonDeserializer<Object> found(DeserializationContext context) throws JsonMappingException {
-            if (found == null) {
-                found = (JsonDeserializer<Object>) context.handlePrimaryContextualization(
+        private JsonDeserializer<Object> delegate(DeserializationContext context) throws JsonMappingException {
+            if (delegate == null) {
+                delegate = (JsonDeserializer<Object>) context.handlePrimaryContextualization(
                         context.findNonContextualValueDeserializer(type), field, type);
             }
-            return found;
+            return delegate;
         }
     }
 }

@@ -25,24 +25,24 @@ import java.util.function.IntConsumer;
  */
 abstract class LineStream implements Watch {
     /** Ten times the largest object that etcd stores. */
-    private static final int LONGEST_LINE = 16 << 20;
+    private static final int MAX_LINE_BYTES = 16 << 20;
 
-    private static final Duration LATE = Duration.ofSeconds(30);
+    private static final Duration GRACE_PERIOD = Duration.ofSeconds(30);
 
-    private final ApiConnection line;
+    private final ApiConnection connection;
     private final ApiCall call;
     private final Duration length;
-    private final ByteArrayOutputStream unfinished = new ByteArrayOutputStream();
-    private Scheduler.Timer noAnswer = () -> {};
+    private final ByteArrayOutputStream partialLine = new ByteArrayOutputStream();
+    private Scheduler.Timer responseTimer = () -> {};
     private AsyncBody body;
     private HttpResponse<AsyncBody> answer;
-    private Runnable breakOff = () -> {};
-    private boolean taken;
-    private boolean over;
+    private Runnable cancelCall = () -> {};
+    private boolean accepted;
+    private boolean finished;
 
     /** @param length the stream duration requested from the server */
-    LineStream(ApiConnection line, ApiCall call, Duration length) {
-        this.line = line;
+    LineStream(ApiConnection connection, ApiCall call, Duration length) {
+        this.connection = connection;
         this.call = call;
         this.length = length;
     }
@@ -71,7 +71,7 @@ abstract class LineStream implements Watch {
     abstract void failed(KubeException cause);
 
     final ApiConnection line() {
-        return line;
+        return connection;
     }
 
     final ApiCall call() {
@@ -84,22 +84,22 @@ abstract class LineStream implements Watch {
         synchronized (this) {
             in = answer;
         }
-        return line.answers().error(call, in, status);
+        return connection.errors().error(call, in, status);
     }
 
     final void open(Scheduler scheduler) {
-        line.sessions().get().whenComplete((session, problem) -> {
+        connection.sessions().get().whenComplete((session, problem) -> {
             if (problem != null) {
-                end(line.answers().failure(call, problem));
+                end(connection.errors().failure(call, problem));
                 return;
             }
             String name = session.streams().next();
             synchronized (this) {
-                if (over) {
+                if (finished) {
                     return;
                 }
-                breakOff = () -> session.streams().breakOff(name);
-                noAnswer = scheduler.after(line.patience().reads(), this::noAnswer);
+                cancelCall = () -> session.streams().cancel(name);
+                responseTimer = scheduler.after(connection.timeouts().reads(), this::onResponseTimeout);
             }
             connect(session, name);
         });
@@ -108,49 +108,49 @@ abstract class LineStream implements Watch {
     @Override
     public final void close() {
         synchronized (this) {
-            over = true;
-            noAnswer.cancel();
+            finished = true;
+            responseTimer.cancel();
         }
-        leave();
+        cancel();
     }
 
     private void connect(ApiSession session, String name) {
         HttpRequest request = session.request(call.path())
                 .header(OpenStreams.NAME, name)
                 .forStreaming()
-                .timeout(length.plus(LATE).toMillis(), TimeUnit.MILLISECONDS)
+                .timeout(length.plus(GRACE_PERIOD).toMillis(), TimeUnit.MILLISECONDS)
                 .build();
-        IntConsumer ended = line.calls().sent(call);
+        IntConsumer ended = connection.calls().sent(call);
         try {
             session.clients().stream(request, this::received).whenComplete((response, failure) -> {
                 ended.accept(failure == null ? response.code() : 0);
-                answered(session, response, failure);
+                onResponse(session, response, failure);
             });
         } catch (RuntimeException e) {
             // the session has just been closed, or its URL is invalid
-            end(line.answers().failure(call, e));
+            end(connection.errors().failure(call, e));
         }
     }
 
-    private void answered(ApiSession session, HttpResponse<AsyncBody> response, Throwable failure) {
+    private void onResponse(ApiSession session, HttpResponse<AsyncBody> response, Throwable failure) {
         if (failure != null) {
-            end(line.answers().failure(call, failure));
+            end(connection.errors().failure(call, failure));
             return;
         }
         boolean late;
         synchronized (this) {
-            noAnswer.cancel();
-            late = over;
+            responseTimer.cancel();
+            late = finished;
             answer = response;
             body = response.body();
-            taken = response.isSuccessful();
+            accepted = response.isSuccessful();
         }
         if (late) {
-            leave();
+            cancel();
             return;
         }
-        if (taken) {
-            line.reach().answered();
+        if (accepted) {
+            connection.state().onResponse();
             opened();
         }
         response.body().done().whenComplete((nothing, broken) -> done(session, response, broken));
@@ -158,31 +158,31 @@ abstract class LineStream implements Watch {
     }
 
     /** Called when the server has ended the response or the connection has broken. */
-    private void done(ApiSession session, HttpResponse<AsyncBody> response, Throwable broken) {
-        if (taken && broken == null) {
-            ended(unfinished.toByteArray());
+    private void done(ApiSession session, HttpResponse<AsyncBody> response, Throwable failure) {
+        if (accepted && failure == null) {
+            ended(partialLine.toByteArray());
             return;
         }
-        if (taken) {
-            end(line.answers().failure(call, broken));
+        if (accepted) {
+            end(connection.errors().failure(call, failure));
             return;
         }
-        KubeException refusal = line.answers().refusal(call, response, unfinished.toByteArray());
+        KubeException refusal = connection.errors().refusal(call, response, partialLine.toByteArray());
         if (response.code() == 401) {
             // refresh the credentials, so that the next stream uses new ones if available
-            line.sessions().refused(session).whenComplete((renewed, problem) -> end(refusal));
+            connection.sessions().onUnauthorized(session).whenComplete((renewed, problem) -> end(refusal));
         } else {
             end(refusal);
         }
     }
 
-    private void noAnswer() {
+    private void onResponseTimeout() {
         boolean waiting;
         synchronized (this) {
             waiting = body == null;
         }
         if (waiting) {
-            end(line.answers().unreachable(call, "no answer in time"));
+            end(connection.errors().unreachable(call, "no answer in time"));
         }
     }
 
@@ -190,14 +190,14 @@ abstract class LineStream implements Watch {
         for (ByteBuffer buffer : buffers) {
             while (buffer.hasRemaining()) {
                 byte next = buffer.get();
-                if (next == '\n' && taken) {
-                    byte[] whole = unfinished.toByteArray();
-                    unfinished.reset();
-                    whole(whole);
-                } else if (unfinished.size() < LONGEST_LINE) {
-                    unfinished.write(next);
+                if (next == '\n' && accepted) {
+                    byte[] whole = partialLine.toByteArray();
+                    partialLine.reset();
+                    dispatchLine(whole);
+                } else if (partialLine.size() < MAX_LINE_BYTES) {
+                    partialLine.write(next);
                 } else {
-                    end(line.answers().unreadable(call, 200, new IOException("a line without end")));
+                    end(connection.errors().unreadable(call, 200, new IOException("a line without end")));
                     return;
                 }
             }
@@ -205,49 +205,49 @@ abstract class LineStream implements Watch {
         from.consume();
     }
 
-    private void whole(byte[] text) {
+    private void dispatchLine(byte[] text) {
         synchronized (this) {
-            if (over) {
+            if (finished) {
                 return;
             }
         }
         try {
             line(text);
         } catch (IOException e) {
-            end(line.answers().unreadable(call, 200, e));
+            end(connection.errors().unreadable(call, 200, e));
         }
     }
 
     /** Ends the stream with this cause. */
     final void end(KubeException cause) {
-        if (endsNow()) {
-            if (!taken) {
-                line.reach().failed(cause);
+        if (markEnded()) {
+            if (!accepted) {
+                connection.state().failed(cause);
             }
-            leave();
+            cancel();
             failed(cause);
         }
     }
 
     /** Marks the stream as ended. Returns false if it had ended before. */
-    final boolean endsNow() {
+    final boolean markEnded() {
         synchronized (this) {
-            if (over) {
+            if (finished) {
                 return false;
             }
-            over = true;
-            noAnswer.cancel();
+            finished = true;
+            responseTimer.cancel();
             return true;
         }
     }
 
     /** Cancels the HTTP call. If nothing is reading the response, triggers one more read so that it gets closed. */
-    private void leave() {
+    private void cancel() {
         AsyncBody open;
         Runnable ending;
         synchronized (this) {
             open = body;
-            ending = breakOff;
+            ending = cancelCall;
         }
         ending.run();
         if (open != null && !open.done().isDone()) {

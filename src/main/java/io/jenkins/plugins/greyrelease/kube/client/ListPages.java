@@ -18,54 +18,58 @@ import java.util.concurrent.CompletableFuture;
  * without paging.
  */
 final class ListPages<T extends HasMetadata> {
-    private static final int SIZE = 500;
+    private static final int PAGE_SIZE = 500;
 
-    private final ApiConnection line;
+    private final ApiConnection connection;
     private final Kind<T> kind;
-    private final String doing;
+    private final String operation;
     private final String path;
     private final List<T> items = new ArrayList<>();
 
     /** @param path the list's path, including any query */
-    private ListPages(ApiConnection line, Kind<T> kind, String doing, String path) {
-        this.line = line;
+    private ListPages(ApiConnection connection, Kind<T> kind, String operation, String path) {
+        this.connection = connection;
         this.kind = kind;
-        this.doing = doing;
+        this.operation = operation;
         this.path = path;
     }
 
     /** Reads the whole list. Fails with a {@link KubeException}. */
     static <T extends HasMetadata> CompletableFuture<Listing<T>> of(
-            ApiConnection line, Kind<T> kind, String doing, String path) {
+            ApiConnection connection, Kind<T> kind, String operation, String path) {
         CompletableFuture<Listing<T>> all = new CompletableFuture<>();
-        new ListPages<>(line, kind, doing, path).from("", all);
+        new ListPages<>(connection, kind, operation, path).from("", all);
         return all;
     }
 
     private void from(String token, CompletableFuture<Listing<T>> all) {
-        String more = token.isEmpty() ? "" : "&continue=" + ApiPaths.encoded(token);
-        line.send(ApiCall.get(doing, with("limit=" + SIZE + more)), this::page).whenComplete((page, problem) -> {
-            if (problem == null) {
-                items.addAll(page.listing().items());
-                next(page, all);
-            } else if (!token.isEmpty() && problem instanceof KubeException kube && kube.reason() == Reason.EXPIRED) {
-                atOnce(all);
-            } else {
-                all.completeExceptionally(problem);
-            }
-        });
+        String continuation = token.isEmpty() ? "" : "&continue=" + ApiPaths.encoded(token);
+        connection
+                .send(ApiCall.get(operation, with("limit=" + PAGE_SIZE + continuation)), this::page)
+                .whenComplete((page, problem) -> {
+                    if (problem == null) {
+                        items.addAll(page.listing().items());
+                        next(page, all);
+                    } else if (!token.isEmpty()
+                            && problem instanceof KubeException kube
+                            && kube.reason() == Reason.EXPIRED) {
+                        listWithoutPaging(all);
+                    } else {
+                        all.completeExceptionally(problem);
+                    }
+                });
     }
 
     private void next(Page<T> page, CompletableFuture<Listing<T>> all) {
-        if (page.more().isEmpty()) {
+        if (page.continuation().isEmpty()) {
             all.complete(new Listing<>(items, page.listing().resourceVersion()));
         } else {
-            from(page.more(), all);
+            from(page.continuation(), all);
         }
     }
 
-    private void atOnce(CompletableFuture<Listing<T>> all) {
-        Futures.pass(line.send(ApiCall.get(doing, path), answer -> ObjectCodec.listing(kind, answer)), all);
+    private void listWithoutPaging(CompletableFuture<Listing<T>> all) {
+        Futures.pass(connection.send(ApiCall.get(operation, path), answer -> ObjectCodec.listing(kind, answer)), all);
     }
 
     private String with(String query) {
@@ -73,7 +77,7 @@ final class ListPages<T extends HasMetadata> {
     }
 
     /** @param more the continue token; empty on the last page */
-    private record Page<T extends HasMetadata>(Listing<T> listing, String more) {}
+    private record Page<T extends HasMetadata>(Listing<T> listing, String continuation) {}
 
     private Page<T> page(JsonNode answer) throws IOException {
         return new Page<>(

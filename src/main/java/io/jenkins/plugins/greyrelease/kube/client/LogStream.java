@@ -12,12 +12,12 @@ import java.util.Optional;
 /** Streams a container's log over HTTP. Each line starts with a timestamp and a space. */
 final class LogStream extends LineStream {
     /** The log is requested again after this time. It is long because a build may write nothing for a while. */
-    static final Duration LENGTH = Duration.ofHours(1);
+    static final Duration MAX_DURATION = Duration.ofHours(1);
 
     private final LogListener listener;
 
-    LogStream(ApiConnection line, ApiCall call, LogListener listener) {
-        super(line, call, LENGTH);
+    LogStream(ApiConnection connection, ApiCall call, LogListener listener) {
+        super(connection, call, MAX_DURATION);
         this.listener = listener;
     }
 
@@ -29,16 +29,16 @@ final class LogStream extends LineStream {
     @Override
     void line(byte[] bytes) throws IOException {
         String text = new String(bytes, StandardCharsets.UTF_8);
-        int blank = text.indexOf(' ');
-        String stamp = blank < 0 ? text : text.substring(0, blank);
+        int space = text.indexOf(' ');
+        String stamp = space < 0 ? text : text.substring(0, space);
         Instant at;
         try {
             at = Instant.parse(stamp);
         } catch (DateTimeException e) {
             throw new IOException("a line of a log that does not begin with its time", e);
         }
-        String said = blank < 0 ? "" : text.substring(blank + 1);
-        listener.line(at, said.endsWith("\r") ? said.substring(0, said.length() - 1) : said);
+        String content = space < 0 ? "" : text.substring(space + 1);
+        listener.line(at, content.endsWith("\r") ? content.substring(0, content.length() - 1) : content);
     }
 
     /** A container's last line may lack a newline. */
@@ -49,10 +49,10 @@ final class LogStream extends LineStream {
                 line(rest);
             }
         } catch (IOException e) {
-            end(line().answers().unreadable(call(), 200, e));
+            end(line().errors().unreadable(call(), 200, e));
             return;
         }
-        if (endsNow()) {
+        if (markEnded()) {
             listener.closed(Optional.empty());
         }
     }

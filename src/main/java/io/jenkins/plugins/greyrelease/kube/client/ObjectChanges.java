@@ -16,58 +16,69 @@ import java.util.concurrent.CompletableFuture;
 /**
  * Sends writes to existing objects. After the final write to an object, it gives up ownership of the written fields.
  */
-record ObjectChanges(ApiConnection line) {
+record ObjectChanges(ApiConnection connection) {
     /**
      * Several attempts are needed because controllers update the status concurrently, and each update causes a
      * conflict.
      */
-    private static final int TRIES = 10;
+    private static final int MAX_RETRIES = 10;
 
     /** Sends the write and returns the updated object. */
     <T extends HasMetadata> CompletableFuture<T> send(Kind<T> kind, ApiCall call, WriteOptions options) {
         if (!options.last()) {
-            return line.send(call, answer -> ObjectCodec.read(kind, answer));
+            return connection.send(call, answer -> ObjectCodec.read(kind, answer));
         }
         CompletableFuture<T> result = new CompletableFuture<>();
         Futures.onSuccess(
-                line.send(call, answer -> answer), result, object -> giveUp(kind, call, object, TRIES, result));
+                connection.send(call, answer -> answer),
+                result,
+                object -> releaseOwnership(kind, call, object, MAX_RETRIES, result));
         return result;
     }
 
     /**
      * @param call the preceding write; its HTTP method is reused because the account is known to be allowed to use it
      */
-    private <T extends HasMetadata> void giveUp(
+    private <T extends HasMetadata> void releaseOwnership(
             Kind<T> kind, ApiCall call, JsonNode object, int tries, CompletableFuture<T> result) {
-        Optional<ArrayNode> owners = FieldOwners.givenUp(object);
+        Optional<ArrayNode> owners = FieldOwners.withoutOurFields(object);
         if (owners.isEmpty()) {
             read(kind, call, object, result);
             return;
         }
-        line.send(owned(call, object, owners.get()), answer -> answer).whenComplete((given, failure) -> {
-            if (failure == null) {
-                read(kind, call, given, result);
-            } else if (tries > 0 && failure instanceof KubeException cause && cause.reason() == Reason.CONFLICT) {
-                again(kind, call, tries - 1, result);
-            } else {
-                result.completeExceptionally(failure);
-            }
-        });
+        connection
+                .send(ownershipUpdate(call, object, owners.get()), answer -> answer)
+                .whenComplete((given, failure) -> {
+                    if (failure == null) {
+                        read(kind, call, given, result);
+                    } else if (tries > 0
+                            && failure instanceof KubeException cause
+                            && cause.reason() == Reason.CONFLICT) {
+                        rereadAndRetry(kind, call, tries - 1, result);
+                    } else {
+                        result.completeExceptionally(failure);
+                    }
+                });
     }
 
-    private static ApiCall owned(ApiCall call, JsonNode object, ArrayNode owners) {
+    private static ApiCall ownershipUpdate(ApiCall call, JsonNode object, ArrayNode owners) {
         ObjectNode wanted = object.deepCopy();
         ((ObjectNode) wanted.path("metadata")).set("managedFields", owners);
         return call.method().equals("PUT")
-                ? ApiCall.of(call.doing(), "PUT", call.path(), ObjectCodec.text(wanted))
+                ? ApiCall.of(call.operation(), "PUT", call.path(), ObjectCodec.text(wanted))
                 : new ApiCall(
-                        call.doing(), "PATCH", call.path(), ApiCall.JSON_PATCH, JsonDifference.patch(object, wanted));
+                        call.operation(),
+                        "PATCH",
+                        call.path(),
+                        ApiCall.JSON_PATCH,
+                        JsonDifference.patch(object, wanted));
     }
 
-    private <T extends HasMetadata> void again(Kind<T> kind, ApiCall call, int tries, CompletableFuture<T> result) {
+    private <T extends HasMetadata> void rereadAndRetry(
+            Kind<T> kind, ApiCall call, int tries, CompletableFuture<T> result) {
         String path = call.path().replaceFirst("\\?.*$", "");
-        CompletableFuture<JsonNode> read = line.send(ApiCall.get(call.doing(), path), answer -> answer);
-        Futures.onSuccess(read, result, object -> giveUp(kind, call, object, tries, result));
+        CompletableFuture<JsonNode> read = connection.send(ApiCall.get(call.operation(), path), answer -> answer);
+        Futures.onSuccess(read, result, object -> releaseOwnership(kind, call, object, tries, result));
     }
 
     private <T extends HasMetadata> void read(
@@ -75,7 +86,7 @@ record ObjectChanges(ApiConnection line) {
         try {
             result.complete(ObjectCodec.read(kind, object));
         } catch (IOException e) {
-            result.completeExceptionally(line.answers().unreadable(call, 200, e));
+            result.completeExceptionally(connection.errors().unreadable(call, 200, e));
         }
     }
 }

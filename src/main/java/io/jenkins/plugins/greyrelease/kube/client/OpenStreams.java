@@ -22,18 +22,18 @@ final class OpenStreams implements Interceptor {
     static final String NAME = "Grey-Release-Stream";
 
     private final Map<String, Call> open = new ConcurrentHashMap<>();
-    private final AtomicLong named = new AtomicLong();
+    private final AtomicLong counter = new AtomicLong();
 
     /** A new, unique name. */
     String next() {
-        return Long.toString(named.incrementAndGet());
+        return Long.toString(counter.incrementAndGet());
     }
 
     /**
      * Cancels the response with this name, if it is open. Must also be called after the response has ended normally.
      * Does not block.
      */
-    void breakOff(String name) {
+    void cancel(String name) {
         Call call = open.remove(name);
         if (call != null) {
             call.cancel();

@@ -11,9 +11,9 @@ import java.util.Queue;
  * order, so a slower server receives fewer requests.
  *
  * <p>A server with API Priority and Fairness indicates this in every response. It divides its capacity among clients
- * itself, so it gets up to {@value #SHARED} concurrent reads. Any other server gets {@value #UNSHARED}, out of the 400
- * that it accepts from all clients together. After a 429, no read starts until Retry-After has passed, and the limit is
- * halved. Each successful response raises the limit again.
+ * itself, so it gets up to {@value #MAX_WITH_FAIRNESS} concurrent reads. Any other server gets {@value
+ * #MAX_WITHOUT_FAIRNESS}, out of the 400 that it accepts from all clients together. After a 429, no read starts until
+ * Retry-After has passed, and the limit is halved. Each successful response raises the limit again.
  *
  * <p>Writes are never queued here. A release has few writes in progress, an admission webhook may hold one for 30
  * seconds, and a Lease must be renewed on time.
@@ -22,23 +22,23 @@ import java.util.Queue;
  */
 final class ReadLimit {
     /** The header that Priority and Fairness adds: see {@code k8s.io/api/flowcontrol/v1/types.go}. */
-    static final String FAIRNESS = "X-Kubernetes-PF-FlowSchema-UID";
+    static final String FAIRNESS_HEADER = "X-Kubernetes-PF-FlowSchema-UID";
 
-    static final int SHARED = 100;
-    static final int UNSHARED = 10;
-    private static final int LEAST = 2;
-    private static final Duration PAUSE = Duration.ofSeconds(1);
+    static final int MAX_WITH_FAIRNESS = 100;
+    static final int MAX_WITHOUT_FAIRNESS = 10;
+    private static final int MIN_LIMIT = 2;
+    private static final Duration DEFAULT_PAUSE = Duration.ofSeconds(1);
     /** Caps the pause, because a proxy may request minutes. Only the rejected call itself waits that long. */
-    private static final Duration LONGEST = Duration.ofSeconds(10);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(10);
 
     private final Scheduler scheduler;
     private final Queue<Runnable> waiting = new ArrayDeque<>();
-    private int most = UNSHARED;
-    private double allowed = UNSHARED;
-    private int underWay;
-    private Duration heldUntil = Duration.ZERO;
-    private boolean wakes;
-    private boolean begins;
+    private int maxLimit = MAX_WITHOUT_FAIRNESS;
+    private double limit = MAX_WITHOUT_FAIRNESS;
+    private int inProgress;
+    private Duration pausedUntil = Duration.ZERO;
+    private boolean wakeScheduled;
+    private boolean draining;
 
     ReadLimit(Scheduler scheduler) {
         this.scheduler = scheduler;
@@ -51,49 +51,49 @@ final class ReadLimit {
         synchronized (this) {
             waiting.add(read);
         }
-        next();
+        drain();
     }
 
     /** Called when a read has completed, successfully or not. */
     void ended() {
         synchronized (this) {
-            underWay--;
+            inProgress--;
         }
-        next();
+        drain();
     }
 
     /**
      * Called after a successful response.
      *
-     * @param shares whether the response indicates that API Priority and Fairness is enabled
+     * @param hasFairness whether the response indicates that API Priority and Fairness is enabled
      */
-    synchronized void answered(boolean shares) {
-        int before = most;
-        most = shares ? SHARED : UNSHARED;
-        allowed = most > before ? most : Math.min(most, allowed + 1 / allowed);
+    synchronized void onResponse(boolean hasFairness) {
+        int before = maxLimit;
+        maxLimit = hasFairness ? MAX_WITH_FAIRNESS : MAX_WITHOUT_FAIRNESS;
+        limit = maxLimit > before ? maxLimit : Math.min(maxLimit, limit + 1 / limit);
     }
 
     /** Called after a 429 response. */
-    synchronized void refused(Optional<Duration> retryAfter) {
+    synchronized void onThrottled(Optional<Duration> retryAfter) {
         Duration now = scheduler.elapsed();
-        if (now.compareTo(heldUntil) >= 0) { // halve only once per pause
-            allowed = Math.max(LEAST, allowed / 2);
+        if (now.compareTo(pausedUntil) >= 0) { // halve only once per pause
+            limit = Math.max(MIN_LIMIT, limit / 2);
         }
-        Duration pause = retryAfter.orElse(PAUSE);
-        Duration until = now.plus(pause.compareTo(LONGEST) < 0 ? pause : LONGEST);
-        heldUntil = until.compareTo(heldUntil) > 0 ? until : heldUntil;
+        Duration pause = retryAfter.orElse(DEFAULT_PAUSE);
+        Duration until = now.plus(pause.compareTo(MAX_PAUSE) < 0 ? pause : MAX_PAUSE);
+        pausedUntil = until.compareTo(pausedUntil) > 0 ? until : pausedUntil;
     }
 
     /**
      * Starts as many queued reads as the limit allows. Only one thread does this at a time, so that reads that fail
      * immediately do not cause deep recursion.
      */
-    private void next() {
+    private void drain() {
         synchronized (this) {
-            if (begins) {
+            if (draining) {
                 return;
             }
-            begins = true;
+            draining = true;
         }
         boolean more = true;
         while (more) {
@@ -101,13 +101,13 @@ final class ReadLimit {
             synchronized (this) {
                 read = take();
                 more = read.isPresent();
-                begins = more;
+                draining = more;
             }
             try {
                 read.ifPresent(Runnable::run);
             } catch (RuntimeException e) {
                 synchronized (this) {
-                    begins = false;
+                    draining = false;
                 }
                 throw e;
             }
@@ -115,16 +115,16 @@ final class ReadLimit {
     }
 
     private Optional<Runnable> take() {
-        if (waiting.isEmpty() || underWay >= (int) allowed) {
+        if (waiting.isEmpty() || inProgress >= (int) limit) {
             return Optional.empty();
         }
-        Duration left = heldUntil.minus(scheduler.elapsed());
+        Duration left = pausedUntil.minus(scheduler.elapsed());
         if (left.isNegative() || left.isZero()) {
-            underWay++;
+            inProgress++;
             return Optional.of(waiting.remove());
         }
-        if (!wakes) {
-            wakes = true;
+        if (!wakeScheduled) {
+            wakeScheduled = true;
             scheduler.after(left, this::wake);
         }
         return Optional.empty();
@@ -132,8 +132,8 @@ final class ReadLimit {
 
     private void wake() {
         synchronized (this) {
-            wakes = false;
+            wakeScheduled = false;
         }
-        next();
+        drain();
     }
 }

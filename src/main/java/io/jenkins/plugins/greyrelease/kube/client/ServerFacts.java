@@ -20,31 +20,32 @@ import java.util.regex.Pattern;
  */
 public record ServerFacts(String version, Optional<Duration> ahead, Optional<String> exposed) {
     /** The first minor version with {@code autoscaling/v2}, the newest API that releases use. */
-    private static final int OLDEST = 23;
+    private static final int MIN_SUPPORTED_MINOR = 23;
 
-    private static final int OLDEST_TRIED = 34;
-    private static final int NEWEST_TRIED = 36;
+    private static final int MIN_TESTED_MINOR = 34;
+    private static final int MAX_TESTED_MINOR = 36;
     /**
      * Smaller differences are ignored, because the Date header has second precision and the response takes time to
      * arrive.
      */
-    private static final Duration EXACT = Duration.ofSeconds(2);
+    private static final Duration SKEW_TOLERANCE = Duration.ofSeconds(2);
 
     private static final Pattern VERSION = Pattern.compile("v1\\.(\\d+).*");
 
     /** Returns an error if the server version is too old for releases. */
     Optional<String> problem() {
-        return minor() >= OLDEST
+        return minor() >= MIN_SUPPORTED_MINOR
                 ? Optional.empty()
-                : Optional.of("Kubernetes " + version + " cannot be released to; needed is v1." + OLDEST + " or later");
+                : Optional.of("Kubernetes " + version + " cannot be released to; needed is v1." + MIN_SUPPORTED_MINOR
+                        + " or later");
     }
 
     /** Returns a warning if the server version is outside the tested range. */
     Optional<String> remark() {
-        return minor() >= OLDEST_TRIED && minor() <= NEWEST_TRIED
+        return minor() >= MIN_TESTED_MINOR && minor() <= MAX_TESTED_MINOR
                 ? Optional.empty()
-                : Optional.of("grey release is tried with Kubernetes v1." + OLDEST_TRIED + " to v1." + NEWEST_TRIED
-                        + "; this is " + version);
+                : Optional.of("grey release is tried with Kubernetes v1." + MIN_TESTED_MINOR + " to v1."
+                        + MAX_TESTED_MINOR + "; this is " + version);
     }
 
     /**
@@ -62,18 +63,18 @@ public record ServerFacts(String version, Optional<Duration> ahead, Optional<Str
      * reported as 0.
      *
      * @param date the Date header, or null
-     * @param here the local time
+     * @param localTime the local time
      */
-    static Optional<Duration> ahead(@CheckForNull String date, Instant here) {
+    static Optional<Duration> ahead(@CheckForNull String date, Instant localTime) {
         if (date == null) {
             return Optional.empty();
         }
         try {
-            Instant there = ZonedDateTime.parse(date, DateTimeFormatter.RFC_1123_DATE_TIME)
+            Instant serverTime = ZonedDateTime.parse(date, DateTimeFormatter.RFC_1123_DATE_TIME)
                     .toInstant();
-            Duration ahead = Duration.between(here, there);
+            Duration ahead = Duration.between(localTime, serverTime);
             return Optional.of(
-                    ahead.abs().compareTo(EXACT) <= 0
+                    ahead.abs().compareTo(SKEW_TOLERANCE) <= 0
                             ? Duration.ZERO
                             : Duration.ofSeconds(Math.round(ahead.toMillis() / 1000.0)));
         } catch (DateTimeParseException e) {

@@ -17,16 +17,16 @@ import java.util.concurrent.CompletableFuture;
  * Tests whether a watch delivers events. A proxy that buffers responses would hold back every event and stall releases.
  */
 final class WatchTrial implements WatchListener<Deployment> {
-    private static final Duration SILENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
     /** With this resourceVersion, a watch starts with ADDED events for the existing objects. */
-    private static final String FROM_THE_PRESENT = "0";
+    private static final String ANY_VERSION = "0";
 
-    private final boolean something;
+    private final boolean expectsEvent;
     private final CompletableFuture<Optional<String>> outcome = new CompletableFuture<>();
 
-    /** @param something whether any object exists, so that an event is expected */
-    private WatchTrial(boolean something) {
-        this.something = something;
+    /** @param expectsEvent whether any object exists, so that an event is expected */
+    private WatchTrial(boolean expectsEvent) {
+        this.expectsEvent = expectsEvent;
     }
 
     /**
@@ -36,12 +36,12 @@ final class WatchTrial implements WatchListener<Deployment> {
      */
     static CompletableFuture<List<String>> of(Cluster cluster, Scheduler scheduler, List<String> namespaces) {
         String namespace = namespaces.isEmpty() ? null : namespaces.get(0);
-        return cluster.list(Kind.DEPLOYMENT, namespace, Selector.EVERYTHING).thenCompose(there -> {
-            WatchTrial trial = new WatchTrial(!there.items().isEmpty());
-            Watch watch = cluster.watch(Kind.DEPLOYMENT, namespace, Selector.EVERYTHING, FROM_THE_PRESENT, trial);
-            Scheduler.Timer late = scheduler.after(SILENCE, trial::silent);
+        return cluster.list(Kind.DEPLOYMENT, namespace, Selector.EVERYTHING).thenCompose(listing -> {
+            WatchTrial trial = new WatchTrial(!listing.items().isEmpty());
+            Watch watch = cluster.watch(Kind.DEPLOYMENT, namespace, Selector.EVERYTHING, ANY_VERSION, trial);
+            Scheduler.Timer timer = scheduler.after(TIMEOUT, trial::onTimeout);
             trial.outcome.whenComplete((problem, nothing) -> {
-                late.cancel();
+                timer.cancel();
                 watch.close();
             });
             return trial.outcome.thenApply(problem -> problem.stream().toList());
@@ -50,7 +50,7 @@ final class WatchTrial implements WatchListener<Deployment> {
 
     @Override
     public void opened() {
-        if (!something) {
+        if (!expectsEvent) {
             outcome.complete(Optional.empty());
         }
     }
@@ -70,8 +70,8 @@ final class WatchTrial implements WatchListener<Deployment> {
         outcome.complete(Optional.of("watches do not work: " + cause.getMessage()));
     }
 
-    private void silent() {
-        outcome.complete(Optional.of("a watch of the Deployments sent nothing for " + SILENCE.toSeconds()
+    private void onTimeout() {
+        outcome.complete(Optional.of("a watch of the Deployments sent nothing for " + TIMEOUT.toSeconds()
                 + " s: is there a proxy before the API server that holds back its answers?"));
     }
 }

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param credentials the name of the key that holds the credentials ID
  * @param needed whether connection settings are required
  */
-record AccessReader(String credentials, boolean needed) {
+record AccessReader(String credentialsKey, boolean required) {
     private static final Pattern URL =
             Pattern.compile("https?://(?:[^\\s/?#@:\\[\\]]+|\\[[0-9a-fA-F:.]+])(?::\\d+)?(?:/[^\\s?#]*)?");
     private static final Pattern BEFORE_HOST = Pattern.compile("(?s)^(https?://)?.*@");
@@ -32,9 +32,9 @@ record AccessReader(String credentials, boolean needed) {
         Optional<String> context = fields.text("context");
         Optional<String> server = fields.text("server");
         Optional<String> authority = fields.text("caCertificate");
-        Optional<String> id = fields.text(credentials);
+        Optional<String> id = fields.text(credentialsKey);
         if (fields.flag(IN_CLUSTER)) {
-            for (String key : List.of("context", "server", "caCertificate", credentials)) {
+            for (String key : List.of("context", "server", "caCertificate", credentialsKey)) {
                 fields.text(key).ifPresent(v -> fields.bad(key, "is not for a cluster with '" + IN_CLUSTER + "'"));
             }
             return Optional.of(new Access.InCluster());
@@ -49,18 +49,18 @@ record AccessReader(String credentials, boolean needed) {
             return Optional.of(server(fields, server.get(), authority, id));
         }
         if (context.isPresent()) {
-            if (needed && id.isEmpty()) {
-                fields.bad(credentials, "is missing; a 'context' needs the id of its kubeconfig file");
+            if (required && id.isEmpty()) {
+                fields.bad(credentialsKey, "is missing; a 'context' needs the id of its kubeconfig file");
             }
             return Optional.of(new Access.Kubeconfig(context.get(), id));
         }
         if (id.isPresent()) {
             fields.bad(
-                    credentials,
+                    credentialsKey,
                     "is neither for a 'server' nor for a 'context'; a kubeconfig file needs the name of the context");
-        } else if (needed) {
+        } else if (required) {
             fields.bad(
-                    credentials,
+                    credentialsKey,
                     "is missing; a cluster needs a kubeconfig file and a 'context' of it, or a 'server' with a token"
                             + " or client certificate, or '" + IN_CLUSTER + "'");
         }
@@ -72,7 +72,7 @@ record AccessReader(String credentials, boolean needed) {
                 .ifPresent(c -> fields.bad("server", "a cluster has a 'context' or a 'server', not both"));
         url(fields, "server", server);
         if (id.isEmpty()) {
-            fields.bad(credentials, "is missing; a 'server' needs the id of its token or client certificate");
+            fields.bad(credentialsKey, "is missing; a 'server' needs the id of its token or client certificate");
         }
         return new Access.Server(server, authority, id.orElse(""));
     }
@@ -102,22 +102,22 @@ record AccessReader(String credentials, boolean needed) {
                     "'" + Redaction.withoutUserInfo(url) + "' has a user or password in it; addresses are shown to"
                             + " everybody: keep it as credentials, and name those");
         } else if (!URL.matcher(url).matches()) {
-            fields.bad(key, "'" + shown(url) + "' is no address, such as https://harbor.example");
+            fields.bad(key, "'" + redact(url) + "' is no address, such as https://harbor.example");
         }
     }
 
     /**
      * Returns the intended URL if it is obvious, for example if only the scheme is missing. Otherwise returns
-     * {@link WrongEntry#NOWHERE}.
+     * {@link WrongEntry#INVALID_URL}.
      */
-    static String likely(String url) {
+    static String guessUrl(String url) {
         return Stream.of(url, "https://" + url)
-                .filter(each -> isAddress(each) && isUri(each))
+                .filter(each -> isUrl(each) && isUri(each))
                 .findFirst()
-                .orElse(WrongEntry.NOWHERE);
+                .orElse(WrongEntry.INVALID_URL);
     }
 
-    static boolean isAddress(String url) {
+    static boolean isUrl(String url) {
         return URL.matcher(url).matches() && !Redaction.hasUserInfo(url);
     }
 
@@ -132,7 +132,7 @@ record AccessReader(String credentials, boolean needed) {
     }
 
     /** Masks anything in an invalid URL that could be a password or token, whatever characters it contains. */
-    static String shown(String url) {
+    static String redact(String url) {
         String place = BEFORE_HOST.matcher(url).replaceFirst("$1" + Redaction.HIDDEN + "@");
         return QUERY.matcher(place).replaceFirst("?" + Redaction.HIDDEN);
     }

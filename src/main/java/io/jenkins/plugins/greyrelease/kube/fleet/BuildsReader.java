@@ -13,17 +13,17 @@ import java.util.regex.Pattern;
 /** Parses the settings for Dockerfile builds. */
 final class BuildsReader {
     private static final Pattern PLATFORM = Pattern.compile("linux/[a-z0-9]+(?:/v[0-9]+)?");
-    private static final Pattern NO_IMAGE = Pattern.compile("\\s");
-    private static final Duration SHORTEST = Duration.ofMinutes(1);
-    private static final Duration LONGEST = Duration.ofDays(1);
+    private static final Pattern WHITESPACE = Pattern.compile("\\s");
+    private static final Duration MIN_TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration MAX_TIMEOUT = Duration.ofDays(1);
 
     private BuildsReader() {}
 
     /**
      * @param clusters the names of the fleet's clusters
-     * @param credentials the name of the key that holds the credentials ID
+     * @param credentialsKey the name of the key that holds the credentials ID
      */
-    static BuildsSpec read(YamlFields fields, List<String> clusters, String credentials) {
+    static BuildsSpec read(YamlFields fields, List<String> clusters, String credentialsKey) {
         String cluster = fields.required("cluster");
         if (!cluster.isEmpty() && !clusters.contains(cluster)) {
             fields.bad("cluster", "no cluster is named '" + cluster + "'" + ProcessNames.hint(cluster, clusters));
@@ -33,7 +33,7 @@ final class BuildsReader {
             fields.bad("namespace", "'" + namespace + "' is no namespace");
         }
         String image = fields.required("image");
-        if (NO_IMAGE.matcher(image).find()) {
+        if (WHITESPACE.matcher(image).find()) {
             fields.bad("image", "'" + image + "' is no image");
         }
         String platform = fields.text("platform").orElse(BuildsSpec.PLATFORM);
@@ -45,7 +45,7 @@ final class BuildsReader {
                 namespace,
                 image,
                 fields.text("pullSecret"),
-                fields.text(credentials),
+                fields.text(credentialsKey),
                 platform,
                 FleetReader.quantity(fields, "cpu", BuildsSpec.CPU),
                 FleetReader.quantity(fields, "memory", BuildsSpec.MEMORY),
@@ -66,7 +66,7 @@ final class BuildsReader {
         } catch (IllegalArgumentException e) {
             fields.bad("timeout", e.getMessage());
         }
-        if (timeout != null && (timeout.compareTo(SHORTEST) < 0 || timeout.compareTo(LONGEST) > 0)) {
+        if (timeout != null && (timeout.compareTo(MIN_TIMEOUT) < 0 || timeout.compareTo(MAX_TIMEOUT) > 0)) {
             fields.bad("timeout", "'" + text + "' must be from 1m to 24h");
             timeout = null;
         }

@@ -18,30 +18,30 @@ public final class ClusterSelection {
     private ClusterSelection() {}
 
     /**
-     * Returns the clusters that {@code wanted} selects, in selector order. The clusters that match one label are in
+     * Returns the clusters that {@code selectors} selects, in selector order. The clusters that match one label are in
      * fleet order. A label skips clusters that are already selected, so {@code ['gd9-a', 'stage:prod']} means "gd9-a
      * first, then the rest of production".
      *
      * @param known the fleet, in order
-     * @param wanted names or {@code label:value} selectors such as {@code idc:gd9}; empty for all clusters
+     * @param selectors names or {@code label:value} selectors such as {@code idc:gd9}; empty for all clusters
      * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException listing all unknown and duplicate selectors
      */
-    public static List<ClusterSpec> of(List<ClusterSpec> known, List<String> wanted) {
+    public static List<ClusterSpec> of(List<ClusterSpec> known, List<String> selectors) {
         Problems problems = new Problems();
-        List<ClusterSpec> selected = of(known, wanted, problems);
+        List<ClusterSpec> selected = of(known, selectors, problems);
         problems.throwIfAny("fleet");
         return selected;
     }
 
     /** Selects clusters, and adds errors to {@code problems} instead of throwing. */
-    public static List<ClusterSpec> of(List<ClusterSpec> known, List<String> wanted, Problems problems) {
-        if (wanted.isEmpty()) {
+    public static List<ClusterSpec> of(List<ClusterSpec> known, List<String> selectors, Problems problems) {
+        if (selectors.isEmpty()) {
             return List.copyOf(known);
         }
         Set<ClusterSpec> selected = new LinkedHashSet<>();
-        Set<String> asked = new TreeSet<>();
-        for (String term : wanted) {
-            if (!asked.add(term)) {
+        Set<String> seen = new TreeSet<>();
+        for (String term : selectors) {
+            if (!seen.add(term)) {
                 problems.bad("clusters", term, "is named twice; name each cluster once");
             } else if (term.contains(":")) {
                 byLabel(known, term, selected, problems);
@@ -53,7 +53,7 @@ public final class ClusterSelection {
     }
 
     private static void byName(List<ClusterSpec> known, String name, Set<ClusterSpec> selected, Problems problems) {
-        List<ClusterSpec> found = known.stream().filter(c -> c.isMeantBy(name)).toList();
+        List<ClusterSpec> found = known.stream().filter(c -> c.matches(name)).toList();
         if (found.isEmpty()) {
             problems.bad("clusters", name, unknown(known, name));
         } else if (!selected.addAll(found)) {
@@ -73,7 +73,7 @@ public final class ClusterSelection {
         String key = term.substring(0, term.indexOf(':')).strip();
         String value = term.substring(term.indexOf(':') + 1).strip();
         List<ClusterSpec> found = known.stream()
-                .filter(c -> c.isMeantBy(term) || c.mayBeMeantBy(term))
+                .filter(c -> c.matches(term) || c.mightMatch(term))
                 .toList();
         if (found.isEmpty()) {
             Set<String> labels = known.stream()
@@ -90,8 +90,8 @@ public final class ClusterSelection {
     }
 
     private static String listed(java.util.Collection<String> names) {
-        int most = 20;
-        String text = names.stream().limit(most).collect(Collectors.joining(", "));
-        return names.size() > most ? text + " and " + (names.size() - most) + " more" : text;
+        int maxListed = 20;
+        String text = names.stream().limit(maxListed).collect(Collectors.joining(", "));
+        return names.size() > maxListed ? text + " and " + (names.size() - maxListed) + " more" : text;
     }
 }

@@ -54,7 +54,7 @@ public record ClusterSpec(
      *
      * @param term a name, or a {@code label:value} selector such as {@code idc:gd9}
      */
-    public boolean isMeantBy(String term) {
+    public boolean matches(String term) {
         int colon = term.indexOf(':');
         return colon < 0
                 ? name.equals(term)
@@ -64,7 +64,7 @@ public record ClusterSpec(
     }
 
     /** Whether the cluster might match a label selector because its configured labels could not be parsed. */
-    boolean mayBeMeantBy(String term) {
+    boolean mightMatch(String term) {
         return access.orElse(null) instanceof Access.Barred barred
                 && barred.wrong().isAbout("labels")
                 && label(term.substring(0, term.indexOf(':')).strip()).isEmpty();

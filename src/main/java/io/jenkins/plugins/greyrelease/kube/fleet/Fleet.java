@@ -34,7 +34,7 @@ public record Fleet(List<FleetMember> members, Optional<BuildsSpec> builds, Set<
     }
 
     /** Returns the cluster names that may appear in messages. */
-    public List<String> shown() {
+    public List<String> visibleNames() {
         return names().stream().filter(name -> !hidden.contains(name)).toList();
     }
 
@@ -50,17 +50,17 @@ public record Fleet(List<FleetMember> members, Optional<BuildsSpec> builds, Set<
     /**
      * Returns the clusters that the selectors match, in selector order; see {@link ClusterSelection#of}.
      *
-     * @param wanted names or {@code label:value} selectors; empty for all clusters
+     * @param selectors names or {@code label:value} selectors; empty for all clusters
      * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException listing all unknown and duplicate selectors
      */
-    public List<FleetMember> select(List<String> wanted) {
+    public List<FleetMember> select(List<String> selectors) {
         List<ClusterSpec> all = members.stream().map(FleetMember::spec).toList();
         Problems problems = new Problems();
-        List<ClusterSpec> selected = ClusterSelection.of(all, wanted, problems);
-        if (!problems.none()) {
+        List<ClusterSpec> selected = ClusterSelection.of(all, selectors, problems);
+        if (!problems.isEmpty()) {
             // select again without the hidden clusters, so that the error does not reveal them
             ClusterSelection.of(
-                    all.stream().filter(each -> !hidden.contains(each.name())).toList(), wanted);
+                    all.stream().filter(each -> !hidden.contains(each.name())).toList(), selectors);
             problems.throwIfAny("fleet");
         }
         return selected.stream().map(spec -> member(spec.name()).orElseThrow()).toList();

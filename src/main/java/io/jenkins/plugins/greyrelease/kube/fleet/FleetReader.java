@@ -28,7 +28,7 @@ public final class FleetReader {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9](?:[A-Za-z0-9._-]{0,61}[A-Za-z0-9])?");
 
     private final Problems problems = new Problems();
-    private final String credentials;
+    private final String credentialsKey;
     private final AccessReader access;
 
     /**
@@ -36,8 +36,8 @@ public final class FleetReader {
      *     simulate them
      */
     private FleetReader(boolean file) {
-        this.credentials = file ? "credentials" : "credentialsId";
-        this.access = new AccessReader(credentials, !file);
+        this.credentialsKey = file ? "credentials" : "credentialsId";
+        this.access = new AccessReader(credentialsKey, !file);
     }
 
     /**
@@ -79,7 +79,7 @@ public final class FleetReader {
      *
      * @param values as for {@link #of}
      */
-    public static FleetAsWritten kept(Map<String, ?> values) {
+    public static FleetAsWritten readLeniently(Map<String, ?> values) {
         FleetReader reader = new FleetReader(false);
         FleetSpec read = reader.fleet(YamlFields.of(values, reader.problems));
         List<String> problems = reader.problems.found();
@@ -91,7 +91,7 @@ public final class FleetReader {
      * masked.
      */
     public static String withoutSecrets(String url) {
-        return AccessReader.isAddress(url) ? url : AccessReader.shown(url);
+        return AccessReader.isUrl(url) ? url : AccessReader.redact(url);
     }
 
     /** Whether this is a valid cluster name: up to 63 letters, digits, {@code .}, {@code _} and {@code -}. */
@@ -101,7 +101,7 @@ public final class FleetReader {
 
     private FleetSpec fleet(YamlFields top) {
         List<ClusterSpec> clusters = clusters(top);
-        List<RegistrySpec> registries = new RegistryReader(credentials).read(top);
+        List<RegistrySpec> registries = new RegistryReader(credentialsKey).read(top);
         Optional<ServiceSpec> jira = top.child("jira").map(fields -> service(fields, "Jira"));
         Optional<ServiceSpec> sonarqube = top.child("sonarqube").map(fields -> service(fields, "SonarQube"));
         Optional<ServiceSpec> gitlab = top.child("gitlab").map(fields -> service(fields, "GitLab"));
@@ -109,11 +109,12 @@ public final class FleetReader {
         Optional<ServiceSpec> cmdb = top.child("cmdb").map(fields -> service(fields, "CMDB"));
         List<MetricsSpec> metrics = metrics(top, prometheus.isPresent());
         List<String> names = clusters.stream().map(ClusterSpec::name).toList();
-        Optional<BuildsSpec> builds = top.child("builds").map(fields -> BuildsReader.read(fields, names, credentials));
-        String secret = credentials.equals("credentials") ? "secret" : "secretId";
-        List<NotifySpec> notifications = new NotifyReader(credentials, secret).read(top);
+        Optional<BuildsSpec> builds =
+                top.child("builds").map(fields -> BuildsReader.read(fields, names, credentialsKey));
+        String secret = credentialsKey.equals("credentials") ? "secret" : "secretId";
+        List<NotifySpec> notifications = new NotifyReader(credentialsKey, secret).read(top);
         // only files support "confirm"; Jenkins uses manualApproval instead
-        boolean confirm = credentials.equals("credentials") && top.flag("confirm");
+        boolean confirm = credentialsKey.equals("credentials") && top.flag("confirm");
         top.end();
         return new FleetSpec(
                 clusters,
@@ -206,31 +207,31 @@ public final class FleetReader {
             return Simulate.DEFAULT;
         }
         YamlFields fields = given.get();
-        Simulate usual = Simulate.DEFAULT;
-        int nodes = fields.integer("nodes", usual.nodes(), 1, 5000);
-        int racks = fields.integer("racks", Math.min(usual.racks(), nodes), 1, nodes);
+        Simulate defaults = Simulate.DEFAULT;
+        int nodes = fields.integer("nodes", defaults.nodes(), 1, 5000);
+        int racks = fields.integer("racks", Math.min(defaults.racks(), nodes), 1, nodes);
         Simulate simulate = new Simulate(
                 nodes,
                 racks,
-                quantity(fields, "nodeCpu", usual.nodeCpu()),
-                quantity(fields, "nodeMemory", usual.nodeMemory()));
+                quantity(fields, "nodeCpu", defaults.nodeCpu()),
+                quantity(fields, "nodeMemory", defaults.nodeMemory()));
         fields.end();
         return simulate;
     }
 
     /** Parses a quantity. If it is invalid, records a problem and returns the default. */
-    static String quantity(YamlFields fields, String key, String otherwise) {
-        String text = fields.text(key).orElse(otherwise);
+    static String quantity(YamlFields fields, String key, String defaultValue) {
+        String text = fields.text(key).orElse(defaultValue);
         try {
             if (Quantity.parse(text).getNumericalAmount().signum() > 0) {
                 return text;
             }
         } catch (IllegalArgumentException e) {
             fields.bad(key, "'" + text + "' is no quantity, such as 16, 500m or 64Gi");
-            return otherwise;
+            return defaultValue;
         }
         fields.bad(key, "'" + text + "' must be more than nothing");
-        return otherwise;
+        return defaultValue;
     }
 
     private ServiceSpec service(YamlFields fields, String system) {
@@ -240,10 +241,10 @@ public final class FleetReader {
         }
         Optional<String> authority = fields.text("caCertificate");
         authority.ifPresent(pem -> AccessReader.certificate(fields, pem));
-        String secret = credentials.equals("credentials") ? "webhookSecret" : "webhookSecretId";
+        String secret = credentialsKey.equals("credentials") ? "webhookSecret" : "webhookSecretId";
         ServiceSpec service = new ServiceSpec(
                 url,
-                fields.text(credentials),
+                fields.text(credentialsKey),
                 authority,
                 fields.text(secret),
                 accounts(fields),

@@ -120,8 +120,8 @@ public record FleetSpec(
         }
 
         /** Whether the host is unknown because the configured URL is invalid. */
-        public boolean isNowhere() {
-            return url.equals(WrongEntry.NOWHERE);
+        public boolean hasInvalidUrl() {
+            return url.equals(WrongEntry.INVALID_URL);
         }
     }
 
@@ -244,10 +244,10 @@ public record FleetSpec(
         /**
          * Returns the configuration errors that prevent a build, if any.
          *
-         * @param elsewhere whether the build runs in a cluster other than the configured one
+         * @param inOtherCluster whether the build runs in a cluster other than the configured one
          */
-        public Optional<WrongEntry> obstacle(boolean elsewhere) {
-            return elsewhere ? wrong.flatMap(all -> all.without("cluster")) : wrong;
+        public Optional<WrongEntry> blockingErrors(boolean inOtherCluster) {
+            return inOtherCluster ? wrong.flatMap(all -> all.without("cluster")) : wrong;
         }
     }
 }

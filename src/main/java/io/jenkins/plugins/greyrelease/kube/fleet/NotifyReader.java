@@ -16,7 +16,7 @@ import java.util.SortedMap;
  * @param credentials the key that names them
  * @param signingField the key that names the secret
  */
-record NotifyReader(String credentials, String signingField) {
+record NotifyReader(String credentialsKey, String signingField) {
     List<NotifySpec> read(YamlFields fleet) {
         Map<String, String> taken = new HashMap<>();
         List<NotifySpec> all = new ArrayList<>();
@@ -35,7 +35,7 @@ record NotifyReader(String credentials, String signingField) {
             if (!AccessReader.isUri(url)) {
                 fields.bad(
                         "url",
-                        "'" + AccessReader.shown(url)
+                        "'" + AccessReader.redact(url)
                                 + "' is no address; what is special in it must be written as %20 and the like");
             }
         }
@@ -43,7 +43,7 @@ record NotifyReader(String credentials, String signingField) {
         authority.ifPresent(pem -> AccessReader.certificate(fields, pem));
         List<String> events = fields.texts("events");
         events.stream()
-                .filter(word -> !NotifySpec.EVENTS.contains(word))
+                .filter(event -> !NotifySpec.EVENTS.contains(event))
                 .forEach(word -> fields.bad(
                         "events",
                         "there is no event '" + word + "'" + ProcessNames.hint(word, NotifySpec.EVENTS) + " (known: "
@@ -54,8 +54,9 @@ record NotifyReader(String credentials, String signingField) {
         SortedMap<String, String> accounts = FleetReader.accounts(fields);
         if (!accounts.isEmpty() && (!form.equals(NotifySpec.SLACK) || signedWith.isEmpty())) {
             fields.bad(
-                    "accounts", "is only for the form 'slack' with a '" + signingField + "', where people vote with buttons");
+                    "accounts",
+                    "is only for the form 'slack' with a '" + signingField + "', where people vote with buttons");
         }
-        return new NotifySpec(name, form, url, signedWith, fields.text(credentials), events, authority, accounts);
+        return new NotifySpec(name, form, url, signedWith, fields.text(credentialsKey), events, authority, accounts);
     }
 }

@@ -14,13 +14,13 @@ import java.util.Set;
 
 /** Reads the registries of a fleet. */
 final class RegistryReader {
-    private final String credentials;
+    private final String credentialsKey;
     private final List<YamlFields> entries = new ArrayList<>();
     private final List<RegistrySpec> registries = new ArrayList<>();
 
-    /** @param credentials the name of the key that holds the credentials ID */
-    RegistryReader(String credentials) {
-        this.credentials = credentials;
+    /** @param credentialsKey the name of the key that holds the credentials ID */
+    RegistryReader(String credentialsKey) {
+        this.credentialsKey = credentialsKey;
     }
 
     /** Parses the registries, and records problems with each entry and conflicts between entries. */
@@ -56,14 +56,19 @@ final class RegistryReader {
             if (url.matches("https?://[^/]+/.+")) {
                 fields.bad(
                         "url",
-                        "'" + AccessReader.shown(url)
+                        "'" + AccessReader.redact(url)
                                 + "' has a path; what follows the host belongs to the names of images");
             }
         }
         Optional<String> authority = fields.text("caCertificate");
         authority.ifPresent(pem -> AccessReader.certificate(fields, pem));
         return new RegistrySpec(
-                name, fields.text("idc").orElse(""), url, fields.text(credentials), fields.text("upstream"), authority);
+                name,
+                fields.text("idc").orElse(""),
+                url,
+                fields.text(credentialsKey),
+                fields.text("upstream"),
+                authority);
     }
 
     private void upstream(YamlFields fields, RegistrySpec registry) {
@@ -71,13 +76,13 @@ final class RegistryReader {
         String upstream = registry.upstream().orElse(null);
         if (upstream != null && !known.contains(upstream)) {
             fields.bad("upstream", "no registry is named '" + upstream + "'" + ProcessNames.hint(upstream, known));
-        } else if (upstream != null && comesRound(registry)) {
+        } else if (upstream != null && isInCycle(registry)) {
             fields.bad("upstream", "'" + upstream + "' gets its images, in the end, from '" + registry.name() + "'");
         }
     }
 
     /** Whether the registry is part of an upstream cycle. A registry that only leads into a cycle is not reported. */
-    private boolean comesRound(RegistrySpec registry) {
+    private boolean isInCycle(RegistrySpec registry) {
         Set<String> seen = new HashSet<>();
         Optional<RegistrySpec> at = Optional.of(registry);
         while (at.isPresent() && seen.add(at.get().name())) {

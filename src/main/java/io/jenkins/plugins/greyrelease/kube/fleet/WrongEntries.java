@@ -36,7 +36,7 @@ final class WrongEntries {
                 throw new IllegalArgumentException("a problem of a fleet begins with no path: " + problem);
             }
             this.problems
-                    .computeIfAbsent(matcher.group(1), place -> new ArrayList<>())
+                    .computeIfAbsent(matcher.group(1), path -> new ArrayList<>())
                     .add(matcher.group(2));
         }
     }
@@ -62,18 +62,18 @@ final class WrongEntries {
         Set<String> names = new HashSet<>();
         for (int i = 0; i < read.size(); i++) {
             ClusterSpec each = read.get(i);
-            String place = place("clusters", i);
-            List<String> wrong = wrong(place);
-            wrong.addAll(twins("clusters", read, i, ClusterSpec::name, "name"));
-            if (wrong.isEmpty()) {
+            String path = path("clusters", i);
+            List<String> errors = problemsAt(path);
+            errors.addAll(duplicateProblems("clusters", read, i, ClusterSpec::name, "name"));
+            if (errors.isEmpty()) {
                 marked.add(each);
             } else if (!each.equals(ClusterSpec.simulated(""))) {
                 marked.add(new ClusterSpec(
-                        name(each.name(), place, names),
+                        name(each.name(), path, names),
                         each.idc(),
                         each.labels(),
                         each.namespaces(),
-                        Optional.of(new Access.Barred(new WrongEntry(wrong))),
+                        Optional.of(new Access.Barred(new WrongEntry(errors))),
                         each.simulate()));
             }
         }
@@ -85,21 +85,21 @@ final class WrongEntries {
         Set<String> names = new HashSet<>();
         for (int i = 0; i < read.size(); i++) {
             RegistrySpec each = read.get(i);
-            String place = place("registries", i);
-            List<String> wrong = wrong(place);
-            wrong.addAll(twins("registries", read, i, RegistrySpec::name, "name"));
-            wrong.addAll(twins("registries", read, i, RegistrySpec::host, "url"));
-            if (wrong.isEmpty()) {
+            String path = path("registries", i);
+            List<String> errors = problemsAt(path);
+            errors.addAll(duplicateProblems("registries", read, i, RegistrySpec::name, "name"));
+            errors.addAll(duplicateProblems("registries", read, i, RegistrySpec::host, "url"));
+            if (errors.isEmpty()) {
                 marked.add(each);
             } else if (!each.name().isEmpty() || !each.url().isEmpty()) {
                 marked.add(new RegistrySpec(
-                        name(each.name(), place, names),
+                        name(each.name(), path, names),
                         each.idc(),
-                        AccessReader.likely(each.url()),
+                        AccessReader.guessUrl(each.url()),
                         each.credentials(),
                         each.upstream(),
                         Optional.empty(),
-                        Optional.of(new WrongEntry(wrong))));
+                        Optional.of(new WrongEntry(errors))));
             }
         }
         return marked;
@@ -110,32 +110,31 @@ final class WrongEntries {
         Set<String> names = new HashSet<>();
         for (int i = 0; i < read.size(); i++) {
             MetricsSpec each = read.get(i);
-            String place = place("metrics", i);
+            String path = path("metrics", i);
             if (!each.name().isEmpty() || !each.server().url().isEmpty()) {
-                marked.add(
-                        new MetricsSpec(name(each.name(), place, names), each.type(), service(place, each.server())));
+                marked.add(new MetricsSpec(name(each.name(), path, names), each.type(), service(path, each.server())));
             }
         }
         return marked;
     }
 
-    private ServiceSpec service(String place, ServiceSpec read) {
-        List<String> wrong = wrong(place);
-        return wrong.isEmpty()
+    private ServiceSpec service(String path, ServiceSpec read) {
+        List<String> errors = problemsAt(path);
+        return errors.isEmpty()
                 ? read
                 : new ServiceSpec(
-                        AccessReader.likely(read.url()),
+                        AccessReader.guessUrl(read.url()),
                         read.credentials(),
                         Optional.empty(),
                         read.webhookSecret(),
                         read.accounts(),
                         read.publicComments(),
-                        Optional.of(new WrongEntry(wrong)));
+                        Optional.of(new WrongEntry(errors)));
     }
 
     private BuildsSpec builds(BuildsSpec read) {
-        List<String> wrong = wrong("builds");
-        return wrong.isEmpty()
+        List<String> errors = problemsAt("builds");
+        return errors.isEmpty()
                 ? read
                 : new BuildsSpec(
                         read.cluster(),
@@ -147,49 +146,50 @@ final class WrongEntries {
                         read.cpu(),
                         read.memory(),
                         read.timeout(),
-                        Optional.of(new WrongEntry(wrong)));
+                        Optional.of(new WrongEntry(errors)));
     }
 
     private List<NotifySpec> notifications(List<NotifySpec> read) {
-        List<NotifySpec> right = new ArrayList<>();
+        List<NotifySpec> valid = new ArrayList<>();
         for (int i = 0; i < read.size(); i++) {
-            if (!problems.containsKey(place("notify", i))) {
-                right.add(read.get(i));
+            if (!problems.containsKey(path("notify", i))) {
+                valid.add(read.get(i));
             }
         }
-        return right;
+        return valid;
     }
 
-    private static String place(String list, int index) {
+    private static String path(String list, int index) {
         return list + "[" + index + "]";
     }
 
-    private List<String> wrong(String place) {
-        return new ArrayList<>(problems.getOrDefault(place, List.of()));
+    private List<String> problemsAt(String path) {
+        return new ArrayList<>(problems.getOrDefault(path, List.of()));
     }
 
     /**
      * Returns the problems recorded for other entries that have the same value for this key. The reader reports a
      * duplicate only on the later entry.
      */
-    private <T> List<String> twins(String list, List<T> all, int index, Function<T, String> text, String key) {
+    private <T> List<String> duplicateProblems(
+            String list, List<T> all, int index, Function<T, String> text, String key) {
         String own = text.apply(all.get(index)).toLowerCase(Locale.ROOT);
         List<String> found = new ArrayList<>();
         for (int i = 0; i < all.size(); i++) {
             if (i != index
                     && !own.isEmpty()
                     && text.apply(all.get(i)).toLowerCase(Locale.ROOT).equals(own)) {
-                String place = place(list, i);
-                wrong(place).stream()
+                String path = path(list, i);
+                problemsAt(path).stream()
                         .filter(problem -> problem.startsWith(key + ": "))
-                        .forEach(problem -> found.add(place + "." + problem));
+                        .forEach(problem -> found.add(path + "." + problem));
             }
         }
         return found;
     }
 
     /** Uses an entry's path as its name if the name is missing or already taken. */
-    private static String name(String name, String place, Set<String> taken) {
-        return name.isEmpty() || !taken.add(name) ? place : name;
+    private static String name(String name, String path, Set<String> taken) {
+        return name.isEmpty() || !taken.add(name) ? path : name;
     }
 }

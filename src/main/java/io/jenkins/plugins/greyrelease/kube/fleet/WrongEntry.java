@@ -11,9 +11,9 @@ import java.util.Optional;
  */
 public record WrongEntry(List<String> problems) {
     /** The placeholder for an invalid URL. No real host can have this name. */
-    static final String NOWHERE = "https://no-address.invalid";
+    static final String INVALID_URL = "https://no-address.invalid";
 
-    private static final String MEND =
+    private static final String REMEDY =
             "; mend it under Manage Jenkins, System, Grey Release, or where Configuration as" + " Code has it";
 
     public WrongEntry {
@@ -21,8 +21,8 @@ public record WrongEntry(List<String> problems) {
     }
 
     /** Describes the problems and where to fix them. The caller prepends the sentence's subject. */
-    public String words() {
-        return "is configured wrongly: " + String.join("; ", problems) + MEND;
+    public String describe() {
+        return "is configured wrongly: " + String.join("; ", problems) + REMEDY;
     }
 
     /** Whether any problem concerns this key. */
@@ -40,6 +40,6 @@ public record WrongEntry(List<String> problems) {
 
     /** Returns an exception of the same type as for missing credentials. */
     public IllegalStateException failure() {
-        return new IllegalStateException("it " + words());
+        return new IllegalStateException("it " + describe());
     }
 }

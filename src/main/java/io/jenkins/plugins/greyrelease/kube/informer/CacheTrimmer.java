@@ -21,7 +21,7 @@ final class CacheTrimmer {
     private CacheTrimmer() {}
 
     /** A smaller copy, or the object itself. */
-    static <T extends HasMetadata> T kept(T object) {
+    static <T extends HasMetadata> T trim(T object) {
         if (object instanceof Pod pod) {
             return same(object, pod(pod));
         }
@@ -36,31 +36,31 @@ final class CacheTrimmer {
 
     /** Uses setters, because builders would deep-copy parts that can be shared with the original. */
     private static Pod pod(Pod pod) {
-        Pod kept = new Pod();
-        kept.setMetadata(meta(pod.getMetadata()));
-        PodStatus whole = pod.getStatus();
-        if (whole != null) {
+        Pod trimmed = new Pod();
+        trimmed.setMetadata(meta(pod.getMetadata()));
+        PodStatus original = pod.getStatus();
+        if (original != null) {
             PodStatus status = new PodStatus();
-            status.setPhase(whole.getPhase());
-            status.setReason(whole.getReason());
-            status.setConditions(Objects.requireNonNullElse(whole.getConditions(), List.of()));
-            status.setContainerStatuses(containers(whole.getContainerStatuses()));
-            status.setInitContainerStatuses(containers(whole.getInitContainerStatuses()));
-            kept.setStatus(status);
+            status.setPhase(original.getPhase());
+            status.setReason(original.getReason());
+            status.setConditions(Objects.requireNonNullElse(original.getConditions(), List.of()));
+            status.setContainerStatuses(containers(original.getContainerStatuses()));
+            status.setInitContainerStatuses(containers(original.getInitContainerStatuses()));
+            trimmed.setStatus(status);
         }
-        return kept;
+        return trimmed;
     }
 
-    private static ObjectMeta meta(ObjectMeta whole) {
+    private static ObjectMeta meta(ObjectMeta original) {
         ObjectMeta meta = new ObjectMeta();
-        meta.setName(whole.getName());
-        meta.setNamespace(whole.getNamespace());
-        meta.setUid(whole.getUid());
-        meta.setResourceVersion(whole.getResourceVersion());
-        meta.setCreationTimestamp(whole.getCreationTimestamp());
-        meta.setDeletionTimestamp(whole.getDeletionTimestamp());
-        meta.setLabels(whole.getLabels());
-        meta.setOwnerReferences(Objects.requireNonNullElse(whole.getOwnerReferences(), List.of()));
+        meta.setName(original.getName());
+        meta.setNamespace(original.getNamespace());
+        meta.setUid(original.getUid());
+        meta.setResourceVersion(original.getResourceVersion());
+        meta.setCreationTimestamp(original.getCreationTimestamp());
+        meta.setDeletionTimestamp(original.getDeletionTimestamp());
+        meta.setLabels(original.getLabels());
+        meta.setOwnerReferences(Objects.requireNonNullElse(original.getOwnerReferences(), List.of()));
         return meta;
     }
 
@@ -70,13 +70,13 @@ final class CacheTrimmer {
                 : all.stream().map(CacheTrimmer::container).toList();
     }
 
-    private static ContainerStatus container(ContainerStatus whole) {
+    private static ContainerStatus container(ContainerStatus original) {
         ContainerStatus status = new ContainerStatus();
-        status.setName(whole.getName());
-        status.setReady(whole.getReady());
-        status.setRestartCount(whole.getRestartCount());
-        status.setState(whole.getState());
-        status.setLastState(whole.getLastState());
+        status.setName(original.getName());
+        status.setReady(original.getReady());
+        status.setRestartCount(original.getRestartCount());
+        status.setState(original.getState());
+        status.setLastState(original.getLastState());
         return status;
     }
 

@@ -30,7 +30,7 @@ final class InformerCache<T extends HasMetadata> {
     private final Map<String, Set<String>> index = new HashMap<>();
 
     private final boolean clusterWide;
-    private String floor = "0";
+    private String minVersion = "0";
 
     /** @param clusterWide whether to keep untrimmed objects, keyed by {@code namespace/name} */
     InformerCache(boolean clusterWide) {
@@ -103,12 +103,14 @@ final class InformerCache<T extends HasMetadata> {
         String name = name(object);
         String version = object.getMetadata().getResourceVersion();
         Entry<T> known = objects.get(name);
-        if (!newer(version, known == null ? floor : known.object().getMetadata().getResourceVersion())) {
+        if (!newer(
+                version,
+                known == null ? minVersion : known.object().getMetadata().getResourceVersion())) {
             return Set.of();
         }
-        boolean same = known != null && ObjectKeys.stay(known.object(), object);
+        boolean same = known != null && ObjectKeys.areUnchanged(known.object(), object);
         Set<String> keys = same ? known.keys() : ObjectKeys.of(object);
-        T kept = clusterWide ? object : CacheTrimmer.kept(object);
+        T kept = clusterWide ? object : CacheTrimmer.trim(object);
         if (same || known != null && known.keys().equals(keys)) {
             objects.put(name, new Entry<>(kept, known.keys()));
             return known.keys();
@@ -153,9 +155,9 @@ final class InformerCache<T extends HasMetadata> {
                 touched.addAll(known.keys());
             }
         }
-        floor = "0";
+        minVersion = "0";
         listing.items().forEach(item -> touched.addAll(offer(item)));
-        floor = listing.resourceVersion();
+        minVersion = listing.resourceVersion();
         return touched;
     }
 
@@ -171,8 +173,8 @@ final class InformerCache<T extends HasMetadata> {
 
     /** Records the latest deletion, so that a stale update cannot bring a deleted object back. */
     private void raiseFloor(String version) {
-        if (newer(version, floor)) {
-            floor = version;
+        if (newer(version, minVersion)) {
+            minVersion = version;
         }
     }
 

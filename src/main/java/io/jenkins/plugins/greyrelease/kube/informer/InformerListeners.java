@@ -17,7 +17,7 @@ import java.util.Set;
  */
 final class InformerListeners {
     /** A listener that fires when an event has the key under which it is stored and all keys in {@code wanted}. */
-    private record Interest(Set<String> wanted, Runnable listener) {}
+    private record Interest(Set<String> requiredKeys, Runnable listener) {}
 
     /** Used only for lookups. Listeners are called in list order. */
     private final Map<String, List<Interest>> byKey = new HashMap<>();
@@ -36,14 +36,14 @@ final class InformerListeners {
     void all(Collection<String> keys, Runnable listener) {
         String rarest = null;
         for (String key : keys) {
-            rarest = rarest == null || waiting(key) < waiting(rarest) ? key : rarest;
+            rarest = rarest == null || listenerCount(key) < listenerCount(rarest) ? key : rarest;
         }
         if (rarest != null) {
             add(rarest, new Interest(Set.copyOf(keys), listener));
         }
     }
 
-    void forget(Runnable listener) {
+    void remove(Runnable listener) {
         Set<String> keys = keysOf.remove(listener);
         for (String key : keys == null ? Set.<String>of() : keys) {
             List<Interest> interests = byKey.get(key);
@@ -56,21 +56,21 @@ final class InformerListeners {
 
     /** Returns the distinct listeners that match an event with these keys. */
     Set<Runnable> of(Set<String> touched) {
-        Set<Runnable> heard = new LinkedHashSet<>();
+        Set<Runnable> matching = new LinkedHashSet<>();
         if (!touched.isEmpty()) {
-            byKey.getOrDefault(ObjectKeys.EVERY, List.of()).forEach(each -> heard.add(each.listener()));
+            byKey.getOrDefault(ObjectKeys.EVERY, List.of()).forEach(each -> matching.add(each.listener()));
         }
         for (String key : touched) {
             for (Interest each : byKey.getOrDefault(key, List.of())) {
-                if (touched.containsAll(each.wanted())) {
-                    heard.add(each.listener());
+                if (touched.containsAll(each.requiredKeys())) {
+                    matching.add(each.listener());
                 }
             }
         }
-        return heard;
+        return matching;
     }
 
-    private int waiting(String key) {
+    private int listenerCount(String key) {
         return byKey.getOrDefault(key, List.of()).size();
     }
 

@@ -84,7 +84,7 @@ public final class ObjectKeys {
     }
 
     /** Whether an update is certain to leave an object's keys unchanged, as a status update does. */
-    static boolean stay(HasMetadata before, HasMetadata after) {
+    static boolean areUnchanged(HasMetadata before, HasMetadata after) {
         ObjectMeta was = before.getMetadata();
         ObjectMeta is = after.getMetadata();
         boolean byMetadata = after instanceof Pod

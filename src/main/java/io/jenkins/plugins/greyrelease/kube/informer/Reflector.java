@@ -33,7 +33,7 @@ import java.util.logging.Level;
  */
 public final class Reflector<T extends HasMetadata> implements AutoCloseable {
     private static final Duration FIRST_RETRY = Duration.ofMillis(200);
-    private static final Duration LONGEST_RETRY = Duration.ofSeconds(30);
+    private static final Duration MAX_RETRY = Duration.ofSeconds(30);
     /** The retry interval for a kind that the server has never served. Its CRD may be installed later. */
     private static final Duration ABSENT_RETRY = Duration.ofMinutes(1);
 
@@ -55,7 +55,7 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
     private boolean synced;
 
     private boolean closed;
-    private int connection;
+    private int generation;
     private String version = NEVER_LISTED;
     private Duration failingSince;
     private Duration openedAt;
@@ -79,7 +79,7 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
         this.selector = selector;
         this.cache = new InformerCache<>(namespace == null);
         this.scheduler = scheduler;
-        this.backoff = new Backoff(ids, FIRST_RETRY, LONGEST_RETRY);
+        this.backoff = new Backoff(ids, FIRST_RETRY, MAX_RETRY);
     }
 
     public void start() {
@@ -128,7 +128,7 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
         synchronized (this) {
             touched = cache.offer(object);
         }
-        tell(touched);
+        notifyListeners(touched);
     }
 
     /** Calls {@code listener} whenever an object with any of the keys is added, changed or deleted. */
@@ -154,9 +154,9 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
     }
 
     /** Removes a listener added by {@link #listen}, {@link #listenAll} or {@link #listenState}. */
-    public synchronized void forget(Runnable listener) {
+    public synchronized void removeListener(Runnable listener) {
         stateListeners.remove(listener);
-        listeners.forget(listener);
+        listeners.remove(listener);
     }
 
     @Override
@@ -164,7 +164,7 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
         Watch open;
         synchronized (this) {
             closed = true;
-            connection++;
+            generation++;
             open = watch == null ? () -> {} : watch;
             watch = null;
         }
@@ -172,27 +172,27 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
     }
 
     private void relist() {
-        int mine;
+        int ownGeneration;
         synchronized (this) {
             if (closed) {
                 return;
             }
-            mine = ++connection;
+            ownGeneration = ++generation;
         }
-        String doing = "list " + kind + (namespace == null ? "" : " in " + namespace);
+        String operation = "list " + kind + (namespace == null ? "" : " in " + namespace);
         cluster.list(kind, namespace, selector).whenComplete((listing, failure) -> {
             if (failure == null) {
-                listed(mine, listing);
+                listed(ownGeneration, listing);
             } else {
-                failed(mine, KubeException.of(cluster.name(), doing, failure), true);
+                failed(ownGeneration, KubeException.of(cluster.name(), operation, failure), true);
             }
         });
     }
 
-    private void listed(int mine, Listing<T> listing) {
+    private void listed(int ownGeneration, Listing<T> listing) {
         Set<String> touched;
         synchronized (this) {
-            if (mine != connection) {
+            if (ownGeneration != generation) {
                 return;
             }
             touched = cache.replace(listing);
@@ -203,44 +203,44 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
             backoff.reset();
         }
         listing.items().forEach(observer);
-        tell(touched);
-        tellState();
+        notifyListeners(touched);
+        notifyStateListeners();
         rewatch();
     }
 
     private void rewatch() {
-        int mine;
+        int ownGeneration;
         String from;
         synchronized (this) {
             if (closed) {
                 return;
             }
-            mine = ++connection;
+            ownGeneration = ++generation;
             from = version;
         }
-        Watch opened = cluster.watch(kind, namespace, selector, from, new Listener(mine));
-        boolean late;
+        Watch opened = cluster.watch(kind, namespace, selector, from, new Listener(ownGeneration));
+        boolean stale;
         synchronized (this) {
-            late = mine != connection;
-            watch = late ? watch : opened;
+            stale = ownGeneration != generation;
+            watch = stale ? watch : opened;
         }
-        if (late) {
+        if (stale) {
             opened.close();
         }
     }
 
-    private void failed(int mine, KubeException cause, boolean list) {
+    private void failed(int ownGeneration, KubeException cause, boolean list) {
         // a built-in kind is always served, so its 404 must come from an intermediary such as a proxy
         boolean absent = cause.reason() == Reason.NOT_FOUND && !kind.everywhere();
         Duration delay;
         synchronized (this) {
-            if (mine != connection) {
+            if (ownGeneration != generation) {
                 return;
             }
-            connection++;
+            generation++;
             watch = null;
             problem = cause;
-            if (openedAt != null && scheduler.elapsed().minus(openedAt).compareTo(LONGEST_RETRY) > 0) {
+            if (openedAt != null && scheduler.elapsed().minus(openedAt).compareTo(MAX_RETRY) > 0) {
                 // the watch stayed open for a while and then timed out, which does not count as a consecutive failure
                 backoff.reset();
             }
@@ -259,50 +259,50 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
         LOG.line(
                 Level.FINE,
                 () -> cause.getMessage() + "; it is listed or watched again in " + delay.toMillis() + " ms");
-        tellState();
-        boolean again = list || namespace == null || absent || cause.reason() == Reason.EXPIRED;
-        scheduler.after(delay, again ? this::relist : this::rewatch);
+        notifyStateListeners();
+        boolean mustRelist = list || namespace == null || absent || cause.reason() == Reason.EXPIRED;
+        scheduler.after(delay, mustRelist ? this::relist : this::rewatch);
     }
 
-    private void tell(Set<String> keys) {
-        Set<Runnable> heard;
+    private void notifyListeners(Set<String> keys) {
+        Set<Runnable> toNotify;
         synchronized (this) {
-            heard = listeners.of(keys);
+            toNotify = listeners.of(keys);
         }
-        heard.forEach(Runnable::run);
+        toNotify.forEach(Runnable::run);
     }
 
-    private void tellState() {
-        List<Runnable> heard;
+    private void notifyStateListeners() {
+        List<Runnable> toNotify;
         synchronized (this) {
-            heard = List.copyOf(stateListeners);
+            toNotify = List.copyOf(stateListeners);
         }
-        heard.forEach(Runnable::run);
+        toNotify.forEach(Runnable::run);
     }
 
     private final class Listener implements WatchListener<T> {
-        private final int mine;
+        private final int ownGeneration;
 
-        Listener(int mine) {
-            this.mine = mine;
+        Listener(int ownGeneration) {
+            this.ownGeneration = ownGeneration;
         }
 
         @Override
         public void opened() {
-            boolean back;
+            boolean recovered;
             synchronized (Reflector.this) {
-                if (mine != connection) {
+                if (ownGeneration != generation) {
                     return;
                 }
-                back = failingSince != null;
+                recovered = failingSince != null;
                 // the server may drop the watch right after accepting it, so the backoff is reset only by an event or
                 // bookmark
                 failingSince = null;
                 problem = null;
                 openedAt = scheduler.elapsed();
             }
-            if (back) {
-                tellState();
+            if (recovered) {
+                notifyStateListeners();
             }
         }
 
@@ -310,7 +310,7 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
         public void event(Type type, T object) {
             Set<String> touched;
             synchronized (Reflector.this) {
-                if (mine != connection) {
+                if (ownGeneration != generation) {
                     return;
                 }
                 backoff.reset();
@@ -318,13 +318,13 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
                 touched = type == Type.DELETED ? cache.remove(object) : cache.offer(object);
             }
             observer.accept(object);
-            tell(touched);
+            notifyListeners(touched);
         }
 
         @Override
         public void bookmark(String resourceVersion) {
             synchronized (Reflector.this) {
-                if (mine == connection) {
+                if (ownGeneration == generation) {
                     backoff.reset();
                     version = resourceVersion;
                 }
@@ -333,7 +333,7 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
 
         @Override
         public void closed(KubeException cause) {
-            failed(mine, cause, false);
+            failed(ownGeneration, cause, false);
         }
     }
 }

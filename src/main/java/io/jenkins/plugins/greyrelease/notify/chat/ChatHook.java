@@ -22,21 +22,21 @@ final class ChatHook {
     /**
      * Returns the configured URL followed by its secret part.
      *
-     * @param between the separator, such as {@code ?key=}
+     * @param separator the separator, such as {@code ?key=}
      * @throws IllegalStateException with a user-facing message if the credential is not a secret text
      */
-    static String address(NoticeReceiver receiver, String between) {
+    static String url(NoticeReceiver receiver, String separator) {
         if (receiver.login() instanceof ServiceLogin.Bearer secret) {
-            return receiver.url().toString().replaceAll("/+$", "") + between + secret.token();
+            return receiver.url().toString().replaceAll("/+$", "") + separator + secret.token();
         }
-        throw new IllegalStateException("credentials: must be a secret text with what follows '" + between
+        throw new IllegalStateException("credentials: must be a secret text with what follows '" + separator
                 + "' in the address that the chat shows; 'url' is what stands before it");
     }
 
-    static NoticeRequest request(String address, ObjectNode body) {
+    static NoticeRequest request(String url, ObjectNode body) {
         try {
             return new NoticeRequest(
-                    URI.create(address), Map.of("Content-Type", "application/json; charset=utf-8"), Json.bytes(body));
+                    URI.create(url), Map.of("Content-Type", "application/json; charset=utf-8"), Json.bytes(body));
 
         } catch (IllegalArgumentException e) {
             // Drop the cause, because its message contains the secret URL.
@@ -47,21 +47,21 @@ final class ChatHook {
     /**
      * Returns the reason why a chat rejected a message. The Chinese chat services respond with 200 even on errors.
      *
-     * @param code the key of the error code, which is 0 on success
-     * @param words the key of the error message
+     * @param codeKey the key of the error code, which is 0 on success
+     * @param messageKey the key of the error message
      */
-    static Optional<String> refusal(String answer, String code, String words) {
-        JsonNode said;
+    static Optional<String> refusal(String response, String codeKey, String messageKey) {
+        JsonNode json;
         try {
-            said = Json.readTree(answer);
+            json = Json.readTree(response);
         } catch (JsonProcessingException e) {
-            said = NullNode.getInstance();
+            json = NullNode.getInstance();
         }
-        if (!said.path(code).isInt()) {
-            return Optional.of("the answer has no '" + code + "': is that the address of the chat?");
+        if (!json.path(codeKey).isInt()) {
+            return Optional.of("the answer has no '" + codeKey + "': is that the address of the chat?");
         }
-        return said.path(code).intValue() == 0
+        return json.path(codeKey).intValue() == 0
                 ? Optional.empty()
-                : Optional.of(said.path(words).asText() + " (" + said.path(code) + ")");
+                : Optional.of(json.path(messageKey).asText() + " (" + json.path(codeKey) + ")");
     }
 }

@@ -11,16 +11,16 @@ import java.util.List;
  * @param link the URL of the run's page or approval page; empty if there is none
  */
 record ChatMessage(String text, String link, String linkText) {
-    private static final int MOST_CLUSTERS = 3;
+    private static final int MAX_CLUSTER_NAMES = 3;
 
     static ChatMessage of(Notice notice) {
         return new ChatMessage(
-                place(notice) + ": " + notice.text(),
+                location(notice) + ": " + notice.text(),
                 notice.page(),
                 notice.run().ballot().isPresent() ? "Vote" : notice.run().id());
     }
 
-    private static String place(Notice notice) {
+    private static String location(Notice notice) {
         String app = notice.release()
                 .map(each -> (each.namespace().isEmpty() ? "" : each.namespace() + "/") + each.app())
                 .orElse(notice.run().id());
@@ -28,7 +28,7 @@ record ChatMessage(String text, String link, String linkText) {
         String where = clusters.isEmpty()
                 ? ""
                 : " in "
-                        + (clusters.size() > MOST_CLUSTERS
+                        + (clusters.size() > MAX_CLUSTER_NAMES
                                 ? clusters.size() + " clusters"
                                 : String.join(", ", clusters));
         String batch = notice.batch() == 0 ? "" : ", batch " + notice.batch();
@@ -48,12 +48,12 @@ record ChatMessage(String text, String link, String linkText) {
     /**
      * The message as plain text, with the text truncated so that the result fits in the given number of UTF-8 bytes.
      */
-    String plain(int bytes) {
-        int over = plain().getBytes(StandardCharsets.UTF_8).length - bytes;
-        if (over <= 0) {
+    String plain(int maxBytes) {
+        int excess = plain().getBytes(StandardCharsets.UTF_8).length - maxBytes;
+        if (excess <= 0) {
             return plain();
         }
-        int room = text.getBytes(StandardCharsets.UTF_8).length - over - "…".getBytes(StandardCharsets.UTF_8).length;
+        int room = text.getBytes(StandardCharsets.UTF_8).length - excess - "…".getBytes(StandardCharsets.UTF_8).length;
         int end = 0;
         for (int used = 0; end < text.length(); end = text.offsetByCodePoints(end, 1)) {
             used += Character.toString(text.codePointAt(end)).getBytes(StandardCharsets.UTF_8).length;

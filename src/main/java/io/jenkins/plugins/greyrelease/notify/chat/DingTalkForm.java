@@ -30,7 +30,7 @@ public final class DingTalkForm implements NoticeForm {
 
     @Override
     public NoticeRequest write(Notice notice, NoticeReceiver receiver, Instant at) {
-        String address = ChatHook.address(receiver, "?access_token=");
+        String address = ChatHook.url(receiver, "?access_token=");
         if (!receiver.secret().isEmpty()) {
             byte[] signed = (at.toEpochMilli() + "\n" + receiver.secret()).getBytes(StandardCharsets.UTF_8);
             String signature = Base64.getEncoder().encodeToString(Hashes.hmac(receiver.secret(), signed));

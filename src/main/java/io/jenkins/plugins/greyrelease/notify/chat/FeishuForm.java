@@ -37,7 +37,7 @@ public final class FeishuForm implements NoticeForm {
         body.put("msg_type", "text");
         body.putObject("content")
                 .put("text", ChatMessage.of(notice).withoutTags().plain());
-        return ChatHook.request(ChatHook.address(receiver, "/"), body);
+        return ChatHook.request(ChatHook.url(receiver, "/"), body);
     }
 
     @Override

@@ -26,7 +26,7 @@ public record SlackClick(String id, String user, String name, boolean yes, Targe
     static final String NO = "grey-no";
 
     /** Slack's limit on the age of a request. An older request may be a replay. */
-    private static final Duration FRESH = Duration.ofMinutes(5);
+    private static final Duration MAX_AGE = Duration.ofMinutes(5);
 
     /**
      * The approval that the buttons of one message belong to.
@@ -35,7 +35,7 @@ public record SlackClick(String id, String user, String name, boolean yes, Targe
      */
     public record Target(String run, Notice.Ballot ballot, String notification) {
 
-        String written() {
+        String toJson() {
             return Json.createObjectNode()
                     .put("run", run)
                     .put("approval", ballot.approval())
@@ -44,8 +44,8 @@ public record SlackClick(String id, String user, String name, boolean yes, Targe
                     .toString();
         }
 
-        private static Target read(String written) throws JsonProcessingException {
-            JsonNode value = Json.readTree(written);
+        private static Target read(String json) throws JsonProcessingException {
+            JsonNode value = Json.readTree(json);
             return new Target(
                     value.path("run").asText(),
                     new Notice.Ballot(
@@ -70,16 +70,16 @@ public record SlackClick(String id, String user, String name, boolean yes, Targe
         }
 
         /** Whether the body was recently signed with this secret. */
-        public boolean holds(String secret, byte[] body, Instant now) {
+        public boolean isValid(String secret, byte[] body, Instant now) {
             if (secret.isEmpty() || !second.matches("\\d{1,12}")) {
                 return false;
             }
             Duration age = Duration.between(Instant.ofEpochSecond(Long.parseLong(second)), now);
-            byte[] before = ("v0:" + second + ":").getBytes(StandardCharsets.US_ASCII);
-            String right = "v0=" + HexFormat.of().formatHex(Hashes.hmac(secret, before, body));
-            return age.abs().compareTo(FRESH) <= 0
+            byte[] prefix = ("v0:" + second + ":").getBytes(StandardCharsets.US_ASCII);
+            String expected = "v0=" + HexFormat.of().formatHex(Hashes.hmac(secret, prefix, body));
+            return age.abs().compareTo(MAX_AGE) <= 0
                     && MessageDigest.isEqual(
-                            right.getBytes(StandardCharsets.US_ASCII), signature.getBytes(StandardCharsets.UTF_8));
+                            expected.getBytes(StandardCharsets.US_ASCII), signature.getBytes(StandardCharsets.UTF_8));
         }
     }
 
@@ -90,17 +90,17 @@ public record SlackClick(String id, String user, String name, boolean yes, Targe
             return Optional.empty();
         }
         try {
-            JsonNode said =
+            JsonNode payload =
                     Json.readTree(URLDecoder.decode(form.substring("payload=".length()), StandardCharsets.UTF_8));
-            JsonNode action = said.path("actions").path(0);
+            JsonNode action = payload.path("actions").path(0);
             String button = action.path("action_id").asText();
             if (!button.equals(YES) && !button.equals(NO)) {
                 return Optional.empty();
             }
             return Optional.of(new SlackClick(
                     action.path("action_ts").asText(),
-                    said.path("user").path("id").asText(),
-                    said.path("user").path("username").asText(),
+                    payload.path("user").path("id").asText(),
+                    payload.path("user").path("username").asText(),
                     button.equals(YES),
                     Target.read(action.path("value").asText())));
         } catch (JsonProcessingException | IllegalArgumentException e) {

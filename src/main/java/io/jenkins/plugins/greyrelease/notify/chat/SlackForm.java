@@ -41,7 +41,7 @@ public final class SlackForm implements NoticeForm {
                     .ifPresent(ballot ->
                             buttons(blocks, new SlackClick.Target(notice.run().id(), ballot, receiver.name())));
         }
-        return ChatHook.request(ChatHook.address(receiver, "/"), body);
+        return ChatHook.request(ChatHook.url(receiver, "/"), body);
     }
 
     private static void buttons(ArrayNode blocks, SlackClick.Target target) {
@@ -51,7 +51,7 @@ public final class SlackForm implements NoticeForm {
                     .put("type", "button")
                     .put("action_id", yes ? SlackClick.YES : SlackClick.NO)
                     .put("style", yes ? "primary" : "danger")
-                    .put("value", target.written());
+                    .put("value", target.toJson());
             button.putObject("text").put("type", "plain_text").put("text", yes ? "Yes" : "No");
         }
     }

@@ -45,6 +45,6 @@ public final class TeamsForm implements NoticeForm {
                     .put("title", message.linkText())
                     .put("url", message.link());
         }
-        return ChatHook.request(ChatHook.address(receiver, "?"), body);
+        return ChatHook.request(ChatHook.url(receiver, "?"), body);
     }
 }

@@ -18,7 +18,7 @@ import java.util.Optional;
 @Extension
 public final class WeComForm implements NoticeForm {
     /** The maximum length of a message in bytes. */
-    static final int LONGEST = 2048;
+    static final int MAX_TEXT_BYTES = 2048;
 
     @Override
     public String name() {
@@ -29,8 +29,8 @@ public final class WeComForm implements NoticeForm {
     public NoticeRequest write(Notice notice, NoticeReceiver receiver, Instant at) {
         ObjectNode body = Json.createObjectNode().put("msgtype", "text");
         body.putObject("text")
-                .put("content", ChatMessage.of(notice).withoutTags().plain(LONGEST));
-        return ChatHook.request(ChatHook.address(receiver, "?key="), body);
+                .put("content", ChatMessage.of(notice).withoutTags().plain(MAX_TEXT_BYTES));
+        return ChatHook.request(ChatHook.url(receiver, "?key="), body);
     }
 
     @Override

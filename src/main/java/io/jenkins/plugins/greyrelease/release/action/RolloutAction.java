@@ -20,11 +20,11 @@ public sealed interface RolloutAction {
     /** An action that changes the cluster, in one API call; only {@link Together} takes several. */
     sealed interface Write extends RolloutAction {
         /** Returns a description for the log, such as {@code scale canary cart-x7f2 from 1 to 3 (batch 2 of 3)}. */
-        String why();
+        String reason();
 
         /** Returns the description as a message. */
         default Message message() {
-            return Message.plain(why());
+            return Message.plain(reason());
         }
 
         /**
@@ -34,7 +34,7 @@ public sealed interface RolloutAction {
         boolean needsLiveRead();
 
         /** Returns the kind of event that reports the write, usually {@link ReleaseEvent.Kind#WROTE}. */
-        default ReleaseEvent.Kind says() {
+        default ReleaseEvent.Kind eventKind() {
             return ReleaseEvent.Kind.WROTE;
         }
 
@@ -59,8 +59,8 @@ public sealed interface RolloutAction {
         }
 
         @Override
-        public String why() {
-            return calls.get(0).why() + ", and " + (calls.size() - 1) + " more such writes";
+        public String reason() {
+            return calls.get(0).reason() + ", and " + (calls.size() - 1) + " more such writes";
         }
 
         @Override
@@ -70,10 +70,11 @@ public sealed interface RolloutAction {
     }
 
     /** Creates an object. */
-    record Create<T extends HasMetadata>(Kind<T> kind, T object, String why, boolean needsLiveRead) implements Write {}
+    record Create<T extends HasMetadata>(Kind<T> kind, T object, String reason, boolean needsLiveRead)
+            implements Write {}
 
     /** Ensures that a content-addressed ConfigMap exists: creates it, or updates the labels of the existing one. */
-    record Provide(ConfigMap object, String why) implements Write {
+    record Provide(ConfigMap object, String reason) implements Write {
         @Override
         public boolean needsLiveRead() {
             return false;
@@ -87,24 +88,25 @@ public sealed interface RolloutAction {
      */
     record Update<T extends HasMetadata>(
             Kind<T> kind,
-            T seen,
+            T observed,
             T object,
             Message message,
             boolean needsLiveRead,
-            ReleaseEvent.Kind says,
+            ReleaseEvent.Kind eventKind,
             boolean last)
             implements Write {
         @Override
-        public String why() {
+        public String reason() {
             return message.text();
         }
 
-        public Update(Kind<T> kind, T seen, T object, String why, boolean needsLiveRead, ReleaseEvent.Kind says) {
-            this(kind, seen, object, Message.plain(why), needsLiveRead, says, false);
+        public Update(
+                Kind<T> kind, T observed, T object, String reason, boolean needsLiveRead, ReleaseEvent.Kind eventKind) {
+            this(kind, observed, object, Message.plain(reason), needsLiveRead, eventKind, false);
         }
 
-        public Update(Kind<T> kind, T seen, T object, String why, boolean needsLiveRead) {
-            this(kind, seen, object, why, needsLiveRead, ReleaseEvent.Kind.WROTE);
+        public Update(Kind<T> kind, T observed, T object, String reason, boolean needsLiveRead) {
+            this(kind, observed, object, reason, needsLiveRead, ReleaseEvent.Kind.WROTE);
         }
     }
 
@@ -114,14 +116,14 @@ public sealed interface RolloutAction {
             String namespace,
             String name,
             Patch patch,
-            String why,
+            String reason,
             boolean needsLiveRead,
-            ReleaseEvent.Kind says)
+            ReleaseEvent.Kind eventKind)
             implements Write {}
 
     /** Deletes an object, with UID and resourceVersion as preconditions. */
     record Delete<T extends HasMetadata>(
-            Kind<T> kind, String namespace, String name, DeleteOptions options, String why, boolean needsLiveRead)
+            Kind<T> kind, String namespace, String name, DeleteOptions options, String reason, boolean needsLiveRead)
             implements Write {}
 
     /**
@@ -185,8 +187,8 @@ public sealed interface RolloutAction {
      * The canary failed: its pods do not start, crash, or become unready. {@code onFailure} determines the reaction.
      */
     record Failed(Message message) implements RolloutAction {
-        public Failed(String why) {
-            this(Message.plain(why));
+        public Failed(String reason) {
+            this(Message.plain(reason));
         }
 
         /** The message in English. */

@@ -12,16 +12,16 @@ import java.util.Map;
 /** Builds a single write that changes the labels of a workload. Does not modify the given object. */
 public class WorkloadEdit {
     private final Kind<HasMetadata> kind;
-    private final HasMetadata seen;
+    private final HasMetadata observed;
     private final Map<String, String> labels = new LinkedHashMap<>();
-    private ReleaseEvent.Kind says = ReleaseEvent.Kind.WROTE;
+    private ReleaseEvent.Kind eventKind = ReleaseEvent.Kind.WROTE;
 
-    /** @param seen the workload as it was read */
-    public WorkloadEdit(Kind<HasMetadata> kind, HasMetadata seen) {
+    /** @param observed the workload as it was read */
+    public WorkloadEdit(Kind<HasMetadata> kind, HasMetadata observed) {
         this.kind = kind;
-        this.seen = seen;
-        if (seen.getMetadata().getLabels() != null) {
-            labels.putAll(seen.getMetadata().getLabels());
+        this.observed = observed;
+        if (observed.getMetadata().getLabels() != null) {
+            labels.putAll(observed.getMetadata().getLabels());
         }
     }
 
@@ -41,29 +41,30 @@ public class WorkloadEdit {
 
     /** Removes everything that a release added. */
     public WorkloadEdit clean() {
-        labels.keySet().removeIf(key -> key.startsWith(ReleaseLabels.MANAGER + "/") && !ReleaseLabels.isDrains(key));
+        labels.keySet()
+                .removeIf(key -> key.startsWith(ReleaseLabels.MANAGER + "/") && !ReleaseLabels.isDrainLabel(key));
         return this;
     }
 
     /** The kind of event that reports the write. */
-    public WorkloadEdit says(ReleaseEvent.Kind event) {
-        says = event;
+    public WorkloadEdit eventKind(ReleaseEvent.Kind event) {
+        eventKind = event;
         return this;
     }
 
     /** Returns the edited workload, which shares all unchanged parts with the original. */
     public HasMetadata edited() {
         return ObjectShape.with(
-                seen, "metadata", ObjectShape.with(seen.getMetadata(), "labels", new LinkedHashMap<>(labels)));
+                observed, "metadata", ObjectShape.with(observed.getMetadata(), "labels", new LinkedHashMap<>(labels)));
     }
 
     /** A write that may be decided from caches. */
-    public RolloutAction.Update<HasMetadata> write(Object why) {
-        return new RolloutAction.Update<>(kind, seen, edited(), Message.from(why), false, says, false);
+    public RolloutAction.Update<HasMetadata> write(Object reason) {
+        return new RolloutAction.Update<>(kind, observed, edited(), Message.from(reason), false, eventKind, false);
     }
 
     /** A write that must be confirmed by a live read. */
-    public RolloutAction.Update<HasMetadata> writeLive(Object why) {
-        return new RolloutAction.Update<>(kind, seen, edited(), Message.from(why), true, says, false);
+    public RolloutAction.Update<HasMetadata> writeLive(Object reason) {
+        return new RolloutAction.Update<>(kind, observed, edited(), Message.from(reason), true, eventKind, false);
     }
 }

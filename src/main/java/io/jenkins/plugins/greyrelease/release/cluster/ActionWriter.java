@@ -40,23 +40,24 @@ final class ActionWriter {
     static CompletableFuture<List<Answer>> send(Cluster cluster, Write write) {
         CompletableFuture<List<Answer>> all = CompletableFuture.completedFuture(List.of());
         for (Write call : write.calls()) {
-            all = all.thenCombine(answered(cluster, call), (some, one) -> Stream.concat(some.stream(), Stream.of(one))
-                    .toList());
+            all = all.thenCombine(
+                    sendAndCapture(cluster, call),
+                    (some, one) -> Stream.concat(some.stream(), Stream.of(one)).toList());
         }
         return all;
     }
 
-    private static CompletableFuture<Answer> answered(Cluster cluster, Write call) {
-        return one(cluster, call)
+    private static CompletableFuture<Answer> sendAndCapture(Cluster cluster, Write call) {
+        return sendOne(cluster, call)
                 .handle((object, failure) -> failure == null
                         ? new Answer(call, object, Optional.empty())
                         : new Answer(
                                 call,
                                 Optional.empty(),
-                                Optional.of(KubeCalls.cause(cluster.name(), call.why(), failure))));
+                                Optional.of(KubeCalls.cause(cluster.name(), call.reason(), failure))));
     }
 
-    private static CompletableFuture<Optional<HasMetadata>> one(Cluster cluster, Write write) {
+    private static CompletableFuture<Optional<HasMetadata>> sendOne(Cluster cluster, Write write) {
         if (write instanceof Create<?> create) {
             return create(cluster, create);
         }
@@ -72,7 +73,7 @@ final class ActionWriter {
                             change.namespace(),
                             change.name(),
                             change.patch(),
-                            change.says() == ReleaseEvent.Kind.THAW ? WriteOptions.LAST : WriteOptions.FOR_REAL)
+                            change.eventKind() == ReleaseEvent.Kind.THAW ? WriteOptions.LAST : WriteOptions.FOR_REAL)
                     .thenApply(Optional::of);
         }
         Delete<?> delete = (Delete<?>) write;
@@ -99,7 +100,7 @@ final class ActionWriter {
     }
 
     /** Describes an outcome for a status line. */
-    static Message words(RolloutAction outcome) {
+    static Message describe(RolloutAction outcome) {
         if (outcome instanceof RolloutAction.Reached reached) {
             return reached.message();
         }
@@ -138,11 +139,11 @@ final class ActionWriter {
 
     /** The write that removes the release's labels is the last one in this cluster. */
     private static WriteOptions options(Update<?> update) {
-        boolean ends = update.last() || held(update.seen()) && !held(update.object());
+        boolean ends = update.last() || isLocked(update.observed()) && !isLocked(update.object());
         return ends ? WriteOptions.LAST : WriteOptions.FOR_REAL;
     }
 
-    private static boolean held(HasMetadata object) {
+    private static boolean isLocked(HasMetadata object) {
         return object.getMetadata().getLabels() != null
                 && object.getMetadata().getLabels().containsKey(ReleaseLabels.RELEASE);
     }
@@ -150,7 +151,7 @@ final class ActionWriter {
     private static <T extends HasMetadata> CompletableFuture<Optional<HasMetadata>> update(
             Cluster cluster, Update<T> update) {
         Kind<T> kind = update.kind();
-        return cluster.update(kind, update.seen(), update.object(), options(update))
+        return cluster.update(kind, update.observed(), update.object(), options(update))
                 .thenApply(Optional::of);
     }
 }

@@ -15,9 +15,9 @@ import java.util.concurrent.Executor;
  * <p>Confined to the release's executor.
  */
 public final class ClusterReachability {
-    public static final Duration PATIENCE = Duration.ofSeconds(30);
-    /** Shorter than {@link #PATIENCE}, so that users are notified within half a minute. */
-    static final Duration WRITES = Duration.ofSeconds(25);
+    public static final Duration UNREACHABLE_THRESHOLD = Duration.ofSeconds(30);
+    /** Shorter than {@link #UNREACHABLE_THRESHOLD}, so that users are notified within half a minute. */
+    static final Duration WRITE_STALL_THRESHOLD = Duration.ofSeconds(25);
 
     /** The last reported state. */
     private enum Told {
@@ -34,8 +34,8 @@ public final class ClusterReachability {
     private Message problem = Message.NONE;
     private String write = "";
     private Duration writeSince;
-    private KubeException stopped;
-    private volatile Told told = Told.WELL;
+    private KubeException lastWriteFailure;
+    private volatile Told reported = Told.WELL;
     private Duration due;
     private Scheduler.Timer timer = () -> {};
 
@@ -46,12 +46,12 @@ public final class ClusterReachability {
     }
 
     /** Whether the cluster was reported as unreachable and has not recovered. */
-    boolean lost() {
-        return told == Told.SILENT;
+    boolean isUnreachable() {
+        return reported == Told.SILENT;
     }
 
     /** A read failed. */
-    void failed(Message what) {
+    void onReadFailure(Message what) {
         problem = what;
         if (callsFailSince == null) {
             callsFailSince = scheduler.elapsed();
@@ -60,8 +60,8 @@ public final class ClusterReachability {
     }
 
     /** A read succeeded. */
-    void answered() {
-        if (callsFailSince != null && writeSince != null && told != Told.TAKES_NO_WRITES) {
+    void onReadSuccess() {
+        if (callsFailSince != null && writeSince != null && reported != Told.TAKES_NO_WRITES) {
             // Write failures during a full outage say nothing about writes in particular, so restart their timer.
             writeSince = scheduler.elapsed();
         }
@@ -71,9 +71,9 @@ public final class ClusterReachability {
 
     /**
      * Called before each attempt of a write, with its description. Time is measured from the first attempt until
-     * {@link #written}.
+     * {@link #onWriteSuccess}.
      */
-    void wants(String what) {
+    void onWriteAttempt(String what) {
         write = what;
         if (writeSince == null) {
             writeSince = scheduler.elapsed();
@@ -82,14 +82,14 @@ public final class ClusterReachability {
     }
 
     /** Records why the last attempt of a write failed. */
-    void stopped(KubeException cause) {
-        stopped = cause;
+    void onWriteFailure(KubeException cause) {
+        lastWriteFailure = cause;
     }
 
     /** A write succeeded, or there is nothing to write any more. */
-    void written() {
+    void onWriteSuccess() {
         writeSince = null;
-        stopped = null;
+        lastWriteFailure = null;
         review();
     }
 
@@ -107,27 +107,34 @@ public final class ClusterReachability {
 
     private void review() {
         Duration now = scheduler.elapsed();
-        Duration silent = silentSince();
-        if (silent != null && now.minus(silent).compareTo(PATIENCE) >= 0) {
-            tell(Told.SILENT, silence(now.minus(silent)));
-        } else if (silent == null && writeSince != null && now.minus(writeSince).compareTo(WRITES) >= 0) {
-            tell(Told.TAKES_NO_WRITES, Message.plain(standstill(now.minus(writeSince))));
-        } else if (told == Told.SILENT && silent == null || told == Told.TAKES_NO_WRITES && writeSince == null) {
-            told = Told.WELL;
+        Duration failingSince = unreachableSince();
+        if (failingSince != null && now.minus(failingSince).compareTo(UNREACHABLE_THRESHOLD) >= 0) {
+            report(Told.SILENT, unreachableMessage(now.minus(failingSince)));
+        } else if (failingSince == null
+                && writeSince != null
+                && now.minus(writeSince).compareTo(WRITE_STALL_THRESHOLD) >= 0) {
+            report(Told.TAKES_NO_WRITES, Message.plain(writeStallMessage(now.minus(writeSince))));
+        } else if (reported == Told.SILENT && failingSince == null
+                || reported == Told.TAKES_NO_WRITES && writeSince == null) {
+            reported = Told.WELL;
             listener.reachable();
         }
-        wake(now, silent != null ? silent.plus(PATIENCE) : writeSince != null ? writeSince.plus(WRITES) : null);
+        scheduleReview(
+                now,
+                failingSince != null
+                        ? failingSince.plus(UNREACHABLE_THRESHOLD)
+                        : writeSince != null ? writeSince.plus(WRITE_STALL_THRESHOLD) : null);
     }
 
-    private void tell(Told what, Message words) {
-        if (told != what) {
-            told = what;
-            listener.unreachable(words);
+    private void report(Told what, Message message) {
+        if (reported != what) {
+            reported = what;
+            listener.unreachable(message);
         }
     }
 
     /** Sets a timer to check again when an interruption becomes long enough to report. */
-    private void wake(Duration now, Duration at) {
+    private void scheduleReview(Duration now, Duration at) {
         if (at == null || !at.equals(due)) {
             close();
         }
@@ -142,14 +149,14 @@ public final class ClusterReachability {
         }
     }
 
-    private Duration silentSince() {
+    private Duration unreachableSince() {
         if (callsFailSince == null || cachesFailSince == null) {
             return callsFailSince == null ? cachesFailSince : callsFailSince;
         }
         return callsFailSince.compareTo(cachesFailSince) < 0 ? callsFailSince : cachesFailSince;
     }
 
-    private Message silence(Duration length) {
+    private Message unreachableMessage(Duration length) {
         return Message.of(
                 "status.unreachable",
                 "does not answer since {0} s ({1}). The release waits here and goes on by itself when the cluster answers again; roll back to return the other clusters to the old version now",
@@ -157,12 +164,12 @@ public final class ClusterReachability {
                 problem);
     }
 
-    private String standstill(Duration length) {
-        boolean held = stopped == null
-                || stopped.reason() == Reason.TIMEOUT
-                || stopped.answer().contains("webhook");
+    private String writeStallMessage(Duration length) {
+        boolean held = lastWriteFailure == null
+                || lastWriteFailure.reason() == Reason.TIMEOUT
+                || lastWriteFailure.answer().contains("webhook");
         return "takes no write since " + length.toSeconds() + " s: "
-                + write + " (" + (stopped == null ? "no answer yet" : stopped.getMessage()) + "). "
+                + write + " (" + (lastWriteFailure == null ? "no answer yet" : lastWriteFailure.getMessage()) + "). "
                 + (held
                         ? "Where reading works, such as kubectl get pods, look at the admission webhooks that the API"
                                 + " server asks before each write: kubectl get validatingwebhookconfigurations,"

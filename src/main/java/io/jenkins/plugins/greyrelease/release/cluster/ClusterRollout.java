@@ -42,22 +42,22 @@ public final class ClusterRollout {
      */
     private static final int POLLS_BEFORE_WARNING = 3;
 
-    private volatile RolloutContext place;
+    private volatile RolloutContext context;
     private final ReleaseSpec spec;
     private final String release;
     private final String plan;
-    private final ProcessContext engine;
+    private final ProcessContext process;
     private final Executor serial;
     private final RolloutListener listener;
-    private final ClusterReachability contact;
+    private final ClusterReachability reachability;
     private final Backoff backoff;
-    private final DeferredPreflight admission;
+    private final DeferredPreflight deferredPreflight;
     private final RolloutReconciler.Lockout lockout = new LeaseLockout();
     private final BooleanSupplier holdsAnyLease;
     private LeaseWait waits;
-    private volatile RolloutAction told;
+    private volatile RolloutAction reported;
     private volatile LeaseKeeper lease;
-    private volatile RolloutReconciler driver;
+    private volatile RolloutReconciler reconciler;
     private volatile RolloutGoal goal = new RolloutGoal.Hold();
     private boolean revert;
     private boolean closed;
@@ -71,22 +71,27 @@ public final class ClusterRollout {
 
     private volatile int epoch;
     /** Releases the informers that are prefetched while the Lease is being acquired. */
-    private Runnable ahead = () -> {};
+    private Runnable releasePrefetch = () -> {};
 
     /** @param plan value of {@link ReleaseLabels#PLAN} */
     public ClusterRollout(
-            RolloutContext place, ReleaseSpec spec, String release, String plan, ProcessContext engine, Inbox inbox) {
-        this.place = place;
+            RolloutContext context,
+            ReleaseSpec spec,
+            String release,
+            String plan,
+            ProcessContext process,
+            Inbox inbox) {
+        this.context = context;
         this.spec = spec;
         this.release = release;
         this.plan = plan;
-        this.engine = engine;
+        this.process = process;
         this.serial = inbox.serial();
-        this.listener = inbox.listeners().apply(place.name());
-        this.contact = new ClusterReachability(engine.scheduler(), serial, listener);
-        this.backoff = new Backoff(engine.ids(), Duration.ofMillis(200), Duration.ofSeconds(30));
-        this.admission = new DeferredPreflight(place, spec, release, engine, serial, new Doorkeeper());
-        this.waits = new LeaseWait(place, spec, release, engine, serial, listener);
+        this.listener = inbox.listeners().apply(context.name());
+        this.reachability = new ClusterReachability(process.scheduler(), serial, listener);
+        this.backoff = new Backoff(process.ids(), Duration.ofMillis(200), Duration.ofSeconds(30));
+        this.deferredPreflight = new DeferredPreflight(context, spec, release, process, serial, new Doorkeeper());
+        this.waits = new LeaseWait(context, spec, release, process, serial, listener);
         this.holdsAnyLease = inbox.holdsAnyLease();
     }
 
@@ -98,8 +103,8 @@ public final class ClusterRollout {
      */
     public record Inbox(Executor serial, Function<String, RolloutListener> listeners, BooleanSupplier holdsAnyLease) {}
 
-    public RolloutContext place() {
-        return place;
+    public RolloutContext context() {
+        return context;
     }
 
     public RolloutGoal goal() {
@@ -115,48 +120,49 @@ public final class ClusterRollout {
      *
      * @param toOld whether the goal refers to the old template
      */
-    public void order(RolloutGoal wanted, boolean toOld) {
-        boolean turned = toOld != revert;
-        if (wanted.equals(goal) && !turned) {
+    public void setGoal(RolloutGoal wanted, boolean toOld) {
+        boolean directionChanged = toOld != revert;
+        if (wanted.equals(goal) && !directionChanged) {
             return;
         }
         goal = wanted;
         revert = toOld;
-        if (place.isSilent()) {
+        if (context.isUnreachable()) {
             // The release is reopened when the cluster is reachable again.
             return;
         }
-        if (!place.refusal().isEmpty()) {
-            told = null;
-            admission.wanted(wanted);
+        if (!context.refusal().isEmpty()) {
+            reported = null;
+            deferredPreflight.setGoal(wanted);
         } else {
-            go(turned);
+            applyGoal(directionChanged);
         }
     }
 
-    private void go(boolean turned) {
-        if (turned) {
-            closeDriver();
+    private void applyGoal(boolean directionChanged) {
+        if (directionChanged) {
+            closeReconciler();
         }
-        if (driver != null) {
-            driver.goal(goal);
+        if (reconciler != null) {
+            reconciler.goal(goal);
         } else if (lease == null && !(goal instanceof RolloutGoal.Hold)) {
-            lease = new LeaseKeeper(place.cluster(), spec, engine.holder() + "/" + release, engine, serial);
-            contact.wants("take the lease of " + spec.app());
-            ahead = AppInformers.ahead(engine.strategy(), place.cluster(), engine.informers(), spec.namespace());
+            lease = new LeaseKeeper(context.cluster(), spec, process.holder() + "/" + release, process, serial);
+            reachability.onWriteAttempt("take the lease of " + spec.app());
+            releasePrefetch =
+                    AppInformers.prefetch(process.strategy(), context.cluster(), process.informers(), spec.namespace());
             lease.acquire(this::leaseChanged, this::leaseFailed).thenRun(this::acquired);
         } else if (epoch > 0) {
-            drive();
+            startReconciler();
         } else {
             skipNeedlessRollback();
         }
     }
 
-    private void closeDriver() {
-        if (driver != null) {
-            hasWritten |= driver.hasWritten();
-            driver.close();
-            driver = null;
+    private void closeReconciler() {
+        if (reconciler != null) {
+            hasWritten |= reconciler.hasWritten();
+            reconciler.close();
+            reconciler = null;
         }
     }
 
@@ -165,8 +171,8 @@ public final class ClusterRollout {
      * waiting for a Lease that this one holds until its rollback has ended.
      */
     private void skipNeedlessRollback() {
-        boolean untouched = place.standing().stage() == Stage.UNTOUCHED && !hasWritten();
-        String holder = lease == null || acquired ? "" : lease.other();
+        boolean untouched = context.progress().stage() == Stage.UNTOUCHED && !hasWritten();
+        String holder = lease == null || acquired ? "" : lease.otherHolder();
         if (goal instanceof RolloutGoal.Back && untouched && !holder.isEmpty() && !holder.endsWith("/" + release)) {
             releaseLease();
             RolloutAction done =
@@ -201,7 +207,7 @@ public final class ClusterRollout {
 
         @Override
         public void end() {
-            closeDriver();
+            closeReconciler();
             lockedOut = false;
             epoch = 0;
             // A deletion that is still being retried would delete the new Lease, which has the same holder.
@@ -212,8 +218,8 @@ public final class ClusterRollout {
             if (!closed) {
                 lease = null;
                 leaseReleased = null;
-                waits = new LeaseWait(place, spec, release, engine, serial, listener);
-                go(false);
+                waits = new LeaseWait(context, spec, release, process, serial, listener);
+                applyGoal(false);
             }
         }
     }
@@ -225,65 +231,67 @@ public final class ClusterRollout {
             if (closed) {
                 return;
             }
-            place = now;
-            boolean stood = told instanceof RolloutAction.Stop;
-            told = null;
-            if (stood) {
+            context = now;
+            boolean wasStopped = reported instanceof RolloutAction.Stop;
+            reported = null;
+            if (wasStopped) {
                 listener.resumed();
             }
-            if (now.already()) {
+            if (now.alreadyReleased()) {
                 listener.settled(goal, new RolloutAction.Reached(RolloutAction.End.NEW, "the new version ran already"));
                 return;
             }
             warn();
-            listener.desiredPodsChanged(now.standing().desired());
+            listener.desiredPodsChanged(now.progress().desired());
             if (lease == null) {
-                go(false);
+                applyGoal(false);
             }
         }
 
         @Override
-        public void settled(RolloutAction move) {
-            if (!closed && !move.equals(told)) {
-                told = move;
-                listener.settled(goal, move);
+        public void settled(RolloutAction action) {
+            if (!closed && !action.equals(reported)) {
+                reported = action;
+                listener.settled(goal, action);
             }
         }
     }
 
     /** Publishes warnings about what preflight could not check. */
     public void warn() {
-        place.unproven().forEach(text -> listener.log(ReleaseEvent.Kind.WARNING, text));
+        context.unproven().forEach(text -> listener.log(ReleaseEvent.Kind.WARNING, text));
     }
 
     /** Called when the command in the cluster's label was executed or rejected. */
-    public void answered(String label) {
-        if (driver != null) {
-            driver.answered(label);
+    public void onCommandHandled(String label) {
+        if (reconciler != null) {
+            reconciler.onCommandHandled(label);
         }
     }
 
     /** Retries after a failure, at a user's request. */
     public void retry() {
-        if (driver != null) {
-            driver.retry();
+        if (reconciler != null) {
+            reconciler.retry();
         }
     }
 
     /** Returns a label selector for the pods of one version. It matches nothing before they exist. */
     public String selector(Track track) {
-        return driver == null ? AppInformers.selector(engine.strategy(), place.selector(), "") : driver.selector(track);
+        return reconciler == null
+                ? AppInformers.selector(process.strategy(), context.selector(), "")
+                : reconciler.selector(track);
     }
 
     /** Returns the address of a Service that selects only the canary pods, or an empty string if there is none. */
     public String preview() {
-        return driver == null ? "" : driver.preview();
+        return reconciler == null ? "" : reconciler.preview();
     }
 
     /** Returns the last observed pod counts, or empty if this process has not read the cluster yet. Thread-safe. */
     public Optional<PodCounts> pods() {
-        RolloutReconciler drives = driver;
-        return drives == null ? Optional.empty() : drives.pods();
+        RolloutReconciler current = reconciler;
+        return current == null ? Optional.empty() : current.pods();
     }
 
     /**
@@ -291,24 +299,24 @@ public final class ClusterRollout {
      * Thread-safe.
      */
     public Double routed() {
-        RolloutReconciler drives = driver;
-        return drives == null ? null : drives.routed();
+        RolloutReconciler current = reconciler;
+        return current == null ? null : current.routed();
     }
 
     /** Returns the human-readable status. Thread-safe. */
     public Message status() {
-        RolloutReconciler drives = driver;
-        if (drives != null) {
-            return drives.status();
+        RolloutReconciler current = reconciler;
+        if (current != null) {
+            return current.status();
         }
-        if (told instanceof RolloutAction.Stop stop) {
+        if (reported instanceof RolloutAction.Stop stop) {
             return Message.plain(stop.why());
         }
-        if (place.isSilent()) {
-            return Message.plain("does not answer: " + place.refusal().get(0));
+        if (context.isUnreachable()) {
+            return Message.plain("does not answer: " + context.refusal().get(0));
         }
         LeaseKeeper keeper = lease;
-        String other = keeper == null ? "" : keeper.other();
+        String other = keeper == null ? "" : keeper.otherHolder();
         if (!other.isEmpty() && epoch == 0) {
             return Message.plain("waiting until " + other + ", who drives the app's release, is seen to be gone");
         }
@@ -324,18 +332,18 @@ public final class ClusterRollout {
 
     /** Whether this process has sent a write that may have changed the app in this cluster. */
     public boolean hasWritten() {
-        return hasWritten || driver != null && driver.hasWritten();
+        return hasWritten || reconciler != null && reconciler.hasWritten();
     }
 
     /** Stops all activity in this cluster without a write or an event. */
     public void detach() {
         closed = true;
-        giveBackCaches();
+        releasePrefetchedInformers();
         waits.close();
-        contact.close();
-        admission.close();
-        if (driver != null) {
-            driver.close();
+        reachability.close();
+        deferredPreflight.close();
+        if (reconciler != null) {
+            reconciler.close();
         }
         if (lease != null) {
             lease.detach();
@@ -343,15 +351,15 @@ public final class ClusterRollout {
     }
 
     /** Releases the Lease in the middle of the release, if the cluster is reachable. */
-    public CompletableFuture<Void> giveBack() {
+    public CompletableFuture<Void> releaseLeaseEarly() {
         return lease == null ? CompletableFuture.completedFuture(null) : releaseLease();
     }
 
     /** Ends the release in this cluster and releases the Lease. */
     public CompletableFuture<Void> end() {
         detach();
-        return readsConfig() && place.refusal().isEmpty()
-                ? new ConfigSweep(engine.strategy(), place.cluster(), spec)
+        return readsConfig() && context.refusal().isEmpty()
+                ? new ConfigSweep(process.strategy(), context.cluster(), spec)
                         .run()
                         .thenComposeAsync(done -> free(), serial)
                 : free();
@@ -362,7 +370,7 @@ public final class ClusterRollout {
      */
     private boolean readsConfig() {
         return spec.change().config().isPresent()
-                || Stream.of(place.old(), place.fresh())
+                || Stream.of(context.oldTemplate(), context.newTemplate())
                         .flatMap(Optional::stream)
                         .flatMap(template -> ConfigReferences.names(template).stream())
                         .anyMatch(name -> Configuration.isReleased(spec.app(), name));
@@ -370,18 +378,18 @@ public final class ClusterRollout {
 
     private CompletableFuture<Void> free() {
         return lease == null
-                ? new LeaseCleanup(place.cluster(), spec, engine, serial)
+                ? new LeaseCleanup(context.cluster(), spec, process, serial)
                         .clear(holder -> holder.endsWith("/" + release))
                 : releaseLease();
     }
 
     private void leaseChanged() {
-        contact.answered();
-        contact.written();
-        if (driver != null) {
-            driver.renewed();
-        } else if (!acquired && !lease.other().isEmpty()) {
-            waits.seen(lease.other(), !holdsAnyLease.getAsBoolean());
+        reachability.onReadSuccess();
+        reachability.onWriteSuccess();
+        if (reconciler != null) {
+            reconciler.renewed();
+        } else if (!acquired && !lease.otherHolder().isEmpty()) {
+            waits.onOtherHolder(lease.otherHolder(), !holdsAnyLease.getAsBoolean());
             skipNeedlessRollback();
             warnOfMutualWait();
         }
@@ -390,30 +398,30 @@ public final class ClusterRollout {
     /** A release keeps the Leases of its finished clusters, so two releases can wait for each other without a lock. */
     private void warnOfMutualWait() {
         boolean blocked = leaseReleased == null
-                && !lease.other().endsWith("/" + release)
-                && !lease.other().startsWith(LeaseKeeper.FAILOVER_HOLDER);
+                && !lease.otherHolder().endsWith("/" + release)
+                && !lease.otherHolder().startsWith(LeaseKeeper.FAILOVER_HOLDER);
         if (blocked && holdsAnyLease.getAsBoolean() && ++blockedPolls == POLLS_BEFORE_WARNING) {
             listener.log(
                     ReleaseEvent.Kind.WARNING,
-                    "still waiting for the Lease of " + spec.app() + ", which " + lease.other()
+                    "still waiting for the Lease of " + spec.app() + ", which " + lease.otherHolder()
                             + " holds. If that release is waiting for a cluster of this one, roll one of them back");
         }
     }
 
     private void acquired() {
         acquired = true;
-        waits.end(lease.other());
+        waits.end(lease.otherHolder());
         readEpoch();
     }
 
     private void leaseFailed(KubeException cause) {
-        contact.stopped(cause);
-        if (driver != null) {
-            driver.leaseFailed(cause);
+        reachability.onWriteFailure(cause);
+        if (reconciler != null) {
+            reconciler.leaseFailed(cause);
         }
-        boolean cut = cause.reason() == Reason.UNREACHABLE || cause.reason() == Reason.UNTRUSTED;
-        if (cause.reason() == Reason.FORBIDDEN || driver == null && cut) {
-            contact.failed(cause.message());
+        boolean disconnected = cause.reason() == Reason.UNREACHABLE || cause.reason() == Reason.UNTRUSTED;
+        if (cause.reason() == Reason.FORBIDDEN || reconciler == null && disconnected) {
+            reachability.onReadFailure(cause.message());
         }
     }
 
@@ -422,24 +430,24 @@ public final class ClusterRollout {
      * the label.
      */
     private void readEpoch() {
-        place.cluster()
-                .get(engine.strategy().kind(), spec.namespace(), spec.app())
+        context.cluster()
+                .get(process.strategy().kind(), spec.namespace(), spec.app())
                 .whenComplete((stable, failure) -> serial.execute(() -> {
                     if (closed || epoch > 0) {
                         return;
                     }
                     if (failure == null) {
-                        contact.answered();
+                        reachability.onReadSuccess();
                         start(Optional.of(stable));
                         return;
                     }
-                    KubeException cause = KubeCalls.cause(place.name(), "read " + spec.app(), failure);
+                    KubeException cause = KubeCalls.cause(context.name(), "read " + spec.app(), failure);
                     if (cause.reason() == Reason.NOT_FOUND) {
                         start(Optional.empty());
                         return;
                     }
-                    contact.failed(cause.message());
-                    engine.scheduler().after(backoff.next(cause.retryAfter()), () -> serial.execute(this::readEpoch));
+                    reachability.onReadFailure(cause.message());
+                    process.scheduler().after(backoff.next(cause.retryAfter()), () -> serial.execute(this::readEpoch));
                 }));
     }
 
@@ -448,47 +456,48 @@ public final class ClusterRollout {
             // Do not call driving(): it opens the record, and would replace the request that resumes the other release.
             lockout.start();
         } else {
-            listener.driving();
+            listener.ownershipAcquired();
         }
-        epoch = after(stable);
-        drive();
+        epoch = nextEpoch(stable);
+        startReconciler();
     }
 
-    private int after(Optional<HasMetadata> stable) {
+    private int nextEpoch(Optional<HasMetadata> stable) {
         return stable.filter(s -> release.equals(Workloads.label(s, ReleaseLabels.RELEASE)))
                         .map(s -> Workloads.number(s, ReleaseLabels.EPOCH, 0))
                         .orElse(0)
                 + 1;
     }
 
-    private void drive() {
-        if (closed || driver != null) {
+    private void startReconciler() {
+        if (closed || reconciler != null) {
             return;
         }
-        Optional<RolloutTerms> terms = place.terms(spec, plan, new RolloutTerms.Holder(release, epoch), revert);
+        Optional<RolloutTerms> terms = context.terms(spec, plan, new RolloutTerms.Holder(release, epoch), revert);
         if (terms.isEmpty()) {
             listener.settled(
                     goal,
                     new RolloutAction.Stop(
                             "no-template",
-                            "the " + (revert ? "old" : "new") + " version of " + spec.app() + " in " + place.name()
+                            "the " + (revert ? "old" : "new") + " version of " + spec.app() + " in " + context.name()
                                     + " is not in the "
-                                    + engine.strategy().kind().kind()
+                                    + process.strategy().kind().kind()
                                     + "'s history any more: release it by its image"));
             return;
         }
         Optional<ConfigMap> config = spec.change()
                 .config()
                 .filter(each -> !revert)
-                .map(each -> each.object(spec.namespace(), spec.app(), ReleaseLabels.ofConfig(spec.app(), release)));
-        driver = new RolloutReconciler(
-                place, lease, terms.get(), new RolloutReconciler.Setting(engine, serial, listener, config, lockout));
-        driver.goal(goal);
-        giveBackCaches();
+                .map(each ->
+                        each.toConfigMap(spec.namespace(), spec.app(), ReleaseLabels.ofConfig(spec.app(), release)));
+        reconciler = new RolloutReconciler(
+                context, lease, terms.get(), new RolloutReconciler.Setting(process, serial, listener, config, lockout));
+        reconciler.goal(goal);
+        releasePrefetchedInformers();
     }
 
-    private void giveBackCaches() {
-        ahead.run();
-        ahead = () -> {};
+    private void releasePrefetchedInformers() {
+        releasePrefetch.run();
+        releasePrefetch = () -> {};
     }
 }

@@ -58,7 +58,8 @@ final class ConfigSweep {
                 .exceptionally(failure -> {
                     LOG.line(
                             Level.WARNING,
-                            () -> AdminLog.place(cluster.name(), namespace, app, "") + "earlier configurations are left"
+                            () -> AdminLog.prefix(cluster.name(), namespace, app, "")
+                                    + "earlier configurations are left"
                                     + " behind until the next release of one: "
                                     + KubeCalls.cause(cluster.name(), "clear them up", failure)
                                             .getMessage());
@@ -75,13 +76,13 @@ final class ConfigSweep {
         if (!free) {
             return List.of();
         }
-        Set<String> named = Stream.concat(
+        Set<String> referenced = Stream.concat(
                         workloads.stream().map(WorkloadFields::template),
                         revisions.stream().map(WorkloadRevision::template))
                 .flatMap(template -> ConfigReferences.names(template).stream())
                 .collect(Collectors.toSet());
         return maps.stream()
-                .filter(map -> !named.contains(map.getMetadata().getName()))
+                .filter(map -> !referenced.contains(map.getMetadata().getName()))
                 .toList();
     }
 
@@ -90,10 +91,10 @@ final class ConfigSweep {
     }
 
     private CompletableFuture<Void> delete(ConfigMap map) {
-        DeleteOptions exactly = DeleteOptions.of(
+        DeleteOptions preconditions = DeleteOptions.of(
                         DeleteOptions.Propagation.BACKGROUND, map.getMetadata().getUid())
                 .at(map.getMetadata().getResourceVersion());
-        return cluster.delete(Kind.CONFIG_MAP, namespace, map.getMetadata().getName(), exactly)
+        return cluster.delete(Kind.CONFIG_MAP, namespace, map.getMetadata().getName(), preconditions)
                 .exceptionally(failure -> {
                     KubeException cause = KubeCalls.cause(
                             cluster.name(),

@@ -17,24 +17,24 @@ final class Debouncer implements Runnable {
 
     private final Scheduler scheduler;
     private final Executor executor;
-    private final BooleanSupplier look;
+    private final BooleanSupplier reconcile;
     private final AtomicBoolean waiting = new AtomicBoolean();
     private volatile Duration last = WINDOW.negated();
-    private volatile boolean always;
+    private volatile boolean immediate;
 
-    /** @param look returns false if it had no data to decide from, in which case the next run is not delayed */
-    Debouncer(Scheduler scheduler, Executor executor, BooleanSupplier look) {
+    /** @param reconcile returns false if it had no data to decide from, in which case the next run is not delayed */
+    Debouncer(Scheduler scheduler, Executor executor, BooleanSupplier reconcile) {
         this.scheduler = scheduler;
         this.executor = executor;
-        this.look = look;
+        this.reconcile = reconcile;
     }
 
     /**
      * Sets whether to reconcile on each event without delay. During a hand-over, events arrive one by one and the
      * release waits for each.
      */
-    void always(boolean now) {
-        always = now;
+    void setImmediate(boolean now) {
+        immediate = now;
     }
 
     /** Schedules a reconciliation, unless one is scheduled already. */
@@ -42,17 +42,17 @@ final class Debouncer implements Runnable {
     public void run() {
         if (waiting.compareAndSet(false, true)) {
             Duration rest = last.plus(WINDOW).minus(scheduler.elapsed());
-            if (always || rest.isNegative() || rest.isZero()) {
-                executor.execute(this::lookNow);
+            if (immediate || rest.isNegative() || rest.isZero()) {
+                executor.execute(this::reconcileNow);
             } else {
-                scheduler.after(rest, () -> executor.execute(this::lookNow));
+                scheduler.after(rest, () -> executor.execute(this::reconcileNow));
             }
         }
     }
 
-    private void lookNow() {
+    private void reconcileNow() {
         waiting.set(false);
-        if (look.getAsBoolean()) {
+        if (reconcile.getAsBoolean()) {
             last = scheduler.elapsed();
         }
     }

@@ -24,56 +24,62 @@ import java.util.function.Consumer;
  * <p>Confined to the release's executor.
  */
 final class DeferredPreflight {
-    private static final Duration AGAIN = Duration.ofSeconds(60);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(60);
 
-    private final RolloutContext place;
+    private final RolloutContext context;
     private final ReleaseSpec spec;
     private final String release;
-    private final ProcessContext engine;
+    private final ProcessContext process;
     private final Executor serial;
-    private final Door door;
+    private final Door callback;
     /** Incremented for each goal, so that responses for an earlier goal are ignored. */
-    private int asked;
+    private int generation;
 
     private Scheduler.Timer timer;
 
     /** Receives the results. */
     interface Door {
         /** The release may start in the cluster, or has nothing to do. */
-        void opened(RolloutContext place);
+        void opened(RolloutContext context);
 
         /** The release cannot start in the cluster, or does not need to. */
-        void settled(RolloutAction move);
+        void settled(RolloutAction action);
     }
 
     DeferredPreflight(
-            RolloutContext place, ReleaseSpec spec, String release, ProcessContext engine, Executor serial, Door door) {
-        this.place = place;
+            RolloutContext context,
+            ReleaseSpec spec,
+            String release,
+            ProcessContext process,
+            Executor serial,
+            Door callback) {
+        this.context = context;
         this.spec = spec;
         this.release = release;
-        this.engine = engine;
+        this.process = process;
         this.serial = serial;
-        this.door = door;
+        this.callback = callback;
     }
 
     /** Runs preflight now and every minute, while it is the cluster's turn. */
-    void wanted(RolloutGoal goal) {
+    void setGoal(RolloutGoal goal) {
         close();
         if (goal instanceof RolloutGoal.Back || goal instanceof RolloutGoal.Claim) {
             rollBack(goal);
         } else if (!(goal instanceof RolloutGoal.Hold)) {
             // This also rechecks a registry that did not have the image.
-            ask(
-                    engine.strategy().preflight(place.member(), spec, release, engine.supply(), engine.traffic()),
+            request(
+                    process.strategy()
+                            .preflight(context.member(), spec, release, process.imageSources(), process.traffic()),
                     "preflight",
-                    answer -> heard(answer, goal),
-                    why -> refused(why, goal));
+                    answer -> onResult(answer, goal),
+                    reason -> onRejected(reason, goal));
         }
     }
 
     /** Stops retrying. */
     void close() {
-        asked++;
+        generation++;
         if (timer != null) {
             timer.cancel();
             timer = null;
@@ -82,16 +88,16 @@ final class DeferredPreflight {
 
     /** This process has written nothing in the cluster, so a rollback does not wait if it is unreachable. */
     private void rollBack(RolloutGoal goal) {
-        ask(
-                engine.strategy().find(place.cluster(), spec.namespace(), spec.app()),
+        request(
+                process.strategy().find(context.cluster(), spec.namespace(), spec.app()),
                 "read " + spec.app(),
-                found ->
-                        found.filter(this::isLocked).ifPresentOrElse(stable -> goOn(stable, goal), () -> untouched("")),
-                why -> untouched(", as last seen (" + why + ")"));
+                found -> found.filter(this::isLocked)
+                        .ifPresentOrElse(stable -> resume(stable, goal), () -> untouched("")),
+                reason -> untouched(", as last seen (" + reason + ")"));
     }
 
     private void untouched(String remark) {
-        door.settled(new RolloutAction.Reached(End.OLD, spec.app() + " was not touched by this release" + remark));
+        callback.settled(new RolloutAction.Reached(End.OLD, spec.app() + " was not touched by this release" + remark));
     }
 
     /** The lock of a process that died can reach the cluster after this process has read its labels. */
@@ -99,58 +105,61 @@ final class DeferredPreflight {
         return release.equals(Workloads.label(stable, ReleaseLabels.RELEASE));
     }
 
-    private void goOn(HasMetadata stable, RolloutGoal goal) {
-        ask(
-                engine.strategy().inProgress(place.member(), localSpec(), stable),
+    private void resume(HasMetadata stable, RolloutGoal goal) {
+        request(
+                process.strategy().inProgress(context.member(), localSpec(), stable),
                 "read " + spec.app(),
-                door::opened,
-                why -> refused(why, goal));
+                callback::opened,
+                reason -> onRejected(reason, goal));
     }
 
     private ReleaseSpec localSpec() {
-        return engine.supply().in(place.member().spec(), spec);
+        return process.imageSources().in(context.member().spec(), spec);
     }
 
-    private void heard(PreflightResult answer, RolloutGoal goal) {
+    private void onResult(PreflightResult answer, RolloutGoal goal) {
         if (answer instanceof PreflightResult.Ready ready) {
-            door.opened(RolloutContext.ready(place.member(), spec, ready));
+            callback.opened(RolloutContext.ready(context.member(), spec, ready));
         } else if (answer instanceof PreflightResult.Done done) {
-            ask(
-                    engine.strategy().ended(place.member(), localSpec(), done.stable(), false),
+            request(
+                    process.strategy().ended(context.member(), localSpec(), done.stable(), false),
                     "read " + spec.app(),
-                    door::opened,
-                    why -> refused(why, goal));
+                    callback::opened,
+                    reason -> onRejected(reason, goal));
         } else if (answer instanceof PreflightResult.InProgress own && isLocked(own.stable())) {
-            goOn(own.stable(), goal);
+            resume(own.stable(), goal);
         } else if (answer instanceof PreflightResult.InProgress other) {
-            refused("release " + Workloads.label(other.stable(), ReleaseLabels.RELEASE) + " is under way here", goal);
-        } else if (answer instanceof PreflightResult.Refused no) {
-            refused(String.join("; ", no.problems()), goal);
+            onRejected(
+                    "release " + Workloads.label(other.stable(), ReleaseLabels.RELEASE) + " is under way here", goal);
+        } else if (answer instanceof PreflightResult.Refused rejection) {
+            onRejected(String.join("; ", rejection.problems()), goal);
         } else {
-            refused(((PreflightResult.NoAnswer) answer).cause().getMessage(), goal);
+            onRejected(((PreflightResult.NoAnswer) answer).cause().getMessage(), goal);
         }
     }
 
-    private <T> void ask(CompletableFuture<T> call, String doing, Consumer<T> answered, Consumer<String> failed) {
-        int mine = asked;
+    private <T> void request(
+            CompletableFuture<T> call, String operation, Consumer<T> onSuccess, Consumer<String> onFailure) {
+        int requestGeneration = generation;
         call.whenComplete((answer, failure) -> serial.execute(() -> {
-            if (mine != asked) {
+            if (requestGeneration != generation) {
                 return;
             }
             if (failure == null) {
-                answered.accept(answer);
+                onSuccess.accept(answer);
             } else {
-                failed.accept(KubeCalls.cause(place.name(), doing, failure).getMessage());
+                onFailure.accept(
+                        KubeCalls.cause(context.name(), operation, failure).getMessage());
             }
         }));
     }
 
-    private void refused(String why, RolloutGoal goal) {
-        door.settled(new RolloutAction.Stop(
+    private void onRejected(String reason, RolloutGoal goal) {
+        callback.settled(new RolloutAction.Stop(
                 "refused",
-                "the release cannot begin here: " + why
+                "the release cannot begin here: " + reason
                         + ". It is tried again every minute; or roll back to return the other clusters to the"
                         + " old version"));
-        timer = engine.scheduler().after(AGAIN, () -> serial.execute(() -> wanted(goal)));
+        timer = process.scheduler().after(RETRY_INTERVAL, () -> serial.execute(() -> setGoal(goal)));
     }
 }

@@ -77,10 +77,10 @@ final class GatewayPods {
         if (labels != null && gateway.getMetadata().getName().equals(labels.get(LABEL))) {
             return true;
         }
-        Set<String> own = addresses(service);
+        Set<String> serviceAddresses = addresses(service);
         List<Map<String, Object>> addresses = gateway.get("status", "addresses");
         return addresses != null
-                && addresses.stream().anyMatch(each -> own.contains(String.valueOf(each.get("value"))));
+                && addresses.stream().anyMatch(each -> serviceAddresses.contains(String.valueOf(each.get("value"))));
     }
 
     private static Set<String> addresses(Service service) {
@@ -118,19 +118,20 @@ final class GatewayPods {
 
     private static Stream<Listening> listening(EndpointSlice slice, ServicePort port) {
         List<Listening> pods = new ArrayList<>();
-        for (EndpointPort its : Objects.requireNonNullElse(slice.getPorts(), List.<EndpointPort>of())) {
+        for (EndpointPort slicePort : Objects.requireNonNullElse(slice.getPorts(), List.<EndpointPort>of())) {
             if (!Objects.equals(
-                    Objects.requireNonNullElse(its.getName(), ""), Objects.requireNonNullElse(port.getName(), ""))) {
+                    Objects.requireNonNullElse(slicePort.getName(), ""),
+                    Objects.requireNonNullElse(port.getName(), ""))) {
                 continue;
             }
             for (Endpoint endpoint : Objects.requireNonNullElse(slice.getEndpoints(), List.<Endpoint>of())) {
                 boolean serves = endpoint.getConditions() == null
                         || !Boolean.FALSE.equals(endpoint.getConditions().getReady());
-                if (serves && endpoint.getTargetRef() != null && its.getPort() != null) {
+                if (serves && endpoint.getTargetRef() != null && slicePort.getPort() != null) {
                     pods.add(new Listening(
                             slice.getMetadata().getNamespace(),
                             endpoint.getTargetRef().getName(),
-                            its.getPort()));
+                            slicePort.getPort()));
                 }
             }
         }

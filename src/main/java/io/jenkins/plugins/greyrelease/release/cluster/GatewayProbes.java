@@ -18,96 +18,97 @@ import java.util.stream.Collectors;
 
 /**
  * Polls gateway pods for the version of the routes that they have applied, until all have applied the newest. Gives up
- * after {@link #PATIENCE} if no pod reports a version, and does not retry if there are no such pods or the request is
+ * after {@link #TIMEOUT} if no pod reports a version, and does not retry if there are no such pods or the request is
  * forbidden.
  *
  * <p>Confined to the release's executor.
  */
 final class GatewayProbes {
-    private static final Duration FIRST = Duration.ofMillis(100);
-    private static final Duration LONGEST = Duration.ofSeconds(2);
+    private static final Duration INITIAL_DELAY = Duration.ofMillis(100);
+    private static final Duration MAX_DELAY = Duration.ofSeconds(2);
     /** Equals the fixed wait that a release uses if it cannot probe. */
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final Cluster cluster;
     private final Scheduler scheduler;
     private final Executor serial;
-    private final Runnable news;
-    private final Map<String, List<String>> heard = new HashMap<>();
-    private Map<String, RouteProbe> wanted = Map.of();
+    private final Runnable onChange;
+    private final Map<String, List<String>> responses = new HashMap<>();
+    private Map<String, RouteProbe> currentProbes = Map.of();
     private boolean forbidden;
 
-    /** @param news called when the pods' responses change */
-    GatewayProbes(Cluster cluster, Scheduler scheduler, Executor serial, Runnable news) {
+    /** @param onChange called when the pods' responses change */
+    GatewayProbes(Cluster cluster, Scheduler scheduler, Executor serial, Runnable onChange) {
         this.cluster = cluster;
         this.scheduler = scheduler;
         this.serial = serial;
-        this.news = news;
+        this.onChange = onChange;
     }
 
     /** Returns the latest responses of the gateway pods, by route. */
-    Map<String, List<String>> heard() {
-        return Map.copyOf(heard);
+    Map<String, List<String>> responses() {
+        return Map.copyOf(responses);
     }
 
     /** Sets the current routes, and starts probing those that have changed. */
     void note(Collection<RouteProbe> probes) {
-        Map<String, RouteProbe> before = wanted;
-        wanted = probes.stream().collect(Collectors.toMap(RouteProbe::route, probe -> probe));
-        heard.keySet().retainAll(wanted.keySet());
-        wanted.values().stream()
+        Map<String, RouteProbe> before = currentProbes;
+        currentProbes = probes.stream().collect(Collectors.toMap(RouteProbe::route, probe -> probe));
+        responses.keySet().retainAll(currentProbes.keySet());
+        currentProbes.values().stream()
                 .filter(probe -> !probe.gateways().isEmpty() && !probe.equals(before.get(probe.route())))
-                .forEach(probe -> ask(probe, FIRST, scheduler.elapsed()));
+                .forEach(probe -> poll(probe, INITIAL_DELAY, scheduler.elapsed()));
     }
 
     void close() {
-        wanted = Map.of();
+        currentProbes = Map.of();
     }
 
-    private void ask(RouteProbe probe, Duration again, Duration since) {
-        if (forbidden || !probe.equals(wanted.get(probe.route()))) {
+    private void poll(RouteProbe probe, Duration delay, Duration since) {
+        if (forbidden || !probe.equals(currentProbes.get(probe.route()))) {
             return;
         }
-        answers(probe)
+        probeAll(probe)
                 .whenComplete((answers, failure) -> serial.execute(() -> {
-                    if (!probe.equals(wanted.get(probe.route()))) {
+                    if (!probe.equals(currentProbes.get(probe.route()))) {
                         return;
                     }
                     forbidden = failure != null
                             && Causes.of(failure) instanceof KubeException kube
                             && kube.reason() == Reason.FORBIDDEN;
-                    note(probe, failure == null ? answers : List.of(), again, since);
+                    note(probe, failure == null ? answers : List.of(), delay, since);
                 }));
     }
 
-    private void note(RouteProbe probe, List<String> answers, Duration again, Duration since) {
-        boolean changed = !answers.equals(heard.put(probe.route(), answers));
-        boolean follow = !answers.isEmpty() && answers.stream().allMatch(probe.epoch()::equals);
-        boolean silent = answers.stream().allMatch(String::isEmpty);
-        boolean late = scheduler.elapsed().minus(since).compareTo(PATIENCE) > 0;
-        if (!answers.isEmpty() && !follow && !(silent && late)) {
-            Duration longer = again.multipliedBy(2);
+    private void note(RouteProbe probe, List<String> answers, Duration delay, Duration since) {
+        boolean changed = !answers.equals(responses.put(probe.route(), answers));
+        boolean allApplied = !answers.isEmpty() && answers.stream().allMatch(probe.epoch()::equals);
+        boolean noneReported = answers.stream().allMatch(String::isEmpty);
+        boolean timedOut = scheduler.elapsed().minus(since).compareTo(TIMEOUT) > 0;
+        if (!answers.isEmpty() && !allApplied && !(noneReported && timedOut)) {
+            Duration longer = delay.multipliedBy(2);
             scheduler.after(
-                    again,
-                    () -> serial.execute(() -> ask(probe, longer.compareTo(LONGEST) > 0 ? LONGEST : longer, since)));
+                    delay,
+                    () -> serial.execute(
+                            () -> poll(probe, longer.compareTo(MAX_DELAY) > 0 ? MAX_DELAY : longer, since)));
         }
         if (changed) {
-            news.run();
+            onChange.run();
         }
     }
 
-    private CompletableFuture<List<String>> answers(RouteProbe probe) {
+    private CompletableFuture<List<String>> probeAll(RouteProbe probe) {
         GatewayPods gateways = new GatewayPods(cluster);
         return Futures.all(probe.gateways().stream().map(gateways::of).toList())
                 .thenCompose(pods -> Futures.all(pods.stream()
                         .flatMap(List::stream)
                         .distinct()
-                        .map(pod -> answer(probe, pod))
+                        .map(pod -> probePod(probe, pod))
                         .toList()));
     }
 
     /** Returns the epoch that the pod has applied, or an empty string if it reports none. */
-    private CompletableFuture<String> answer(RouteProbe probe, GatewayPods.Listening pod) {
+    private CompletableFuture<String> probePod(RouteProbe probe, GatewayPods.Listening pod) {
         return cluster.redirect(probe.request(pod.namespace(), pod.pod(), pod.port()))
                 .handle((location, failure) -> {
                     if (failure != null

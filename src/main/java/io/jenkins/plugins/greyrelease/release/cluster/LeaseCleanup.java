@@ -28,7 +28,7 @@ import java.util.function.Predicate;
  */
 public final class LeaseCleanup {
     /** Most attempts are 5 to 10 s apart, which covers an outage of about ten minutes. */
-    private static final int TRIES = 90;
+    private static final int MAX_ATTEMPTS = 90;
 
     private final LeaseKeeper.Place place;
     private final Cluster cluster;
@@ -37,20 +37,24 @@ public final class LeaseCleanup {
     private final Scheduler scheduler;
     private final Executor serial;
     private final Backoff backoff;
-    private final CompletableFuture<Void> gone = new CompletableFuture<>();
-    private int triesLeft = TRIES;
+    private final CompletableFuture<Void> finished = new CompletableFuture<>();
+    private int attemptsLeft = MAX_ATTEMPTS;
     /**
      * Whether another holder's Lease was renewed once while being watched. A single renewal may be a late write of a
      * process that has since died.
      */
     private boolean renewed;
 
-    LeaseCleanup(Cluster cluster, ReleaseSpec spec, ProcessContext engine, Executor serial) {
+    LeaseCleanup(Cluster cluster, ReleaseSpec spec, ProcessContext process, Executor serial) {
         this(
                 new LeaseKeeper.Place(
-                        cluster, spec.namespace(), ReleaseLabels.own(spec.app()), engine.holder(), engine.proof()),
-                engine.scheduler(),
-                engine.ids(),
+                        cluster,
+                        spec.namespace(),
+                        ReleaseLabels.objectName(spec.app()),
+                        process.holder(),
+                        process.proof()),
+                process.scheduler(),
+                process.ids(),
                 serial);
     }
 
@@ -68,14 +72,14 @@ public final class LeaseCleanup {
      * Deletes the Leases of dead processes whose release never locked the app. Gives up quickly on unreachable
      * clusters. The future never fails.
      */
-    public static CompletableFuture<Void> sweep(ReleaseSpec spec, ProcessContext engine, Executor serial) {
+    public static CompletableFuture<Void> sweep(ReleaseSpec spec, ProcessContext process, Executor serial) {
         CompletableFuture<?>[] all = spec.clusters().stream()
-                .flatMap(name -> engine.fleet().member(name).stream())
+                .flatMap(name -> process.fleet().member(name).stream())
                 .filter(member -> member.allows(spec.namespace()))
                 .map(member -> {
-                    LeaseCleanup remains = new LeaseCleanup(member.cluster(), spec, engine, serial);
-                    remains.triesLeft = 3;
-                    return remains.clear(holder -> false);
+                    LeaseCleanup cleanup = new LeaseCleanup(member.cluster(), spec, process, serial);
+                    cleanup.attemptsLeft = 3;
+                    return cleanup.clear(holder -> false);
                 })
                 .toArray(CompletableFuture<?>[]::new);
         return CompletableFuture.allOf(all);
@@ -85,62 +89,65 @@ public final class LeaseCleanup {
      * Deletes the Lease if its holder has finished or died. Call only once. The future never fails: a Lease that could
      * not be deleted only delays the next release until it expires.
      *
-     * @param ours tests whether a holder's work has ended
+     * @param isFinishedHolder tests whether a holder's work has ended
      */
-    CompletableFuture<Void> clear(Predicate<String> ours) {
-        look(ours, "");
-        return gone;
+    CompletableFuture<Void> clear(Predicate<String> isFinishedHolder) {
+        poll(isFinishedHolder, "");
+        return finished;
     }
 
-    /** @param unchanged the resourceVersion of another holder's Lease one lease duration ago; empty if not read yet */
-    private void look(Predicate<String> ours, String unchanged) {
-        triesLeft--;
+    /**
+     * @param previousVersion the resourceVersion of another holder's Lease one lease duration ago; empty if not read
+     *     yet
+     */
+    private void poll(Predicate<String> isFinishedHolder, String previousVersion) {
+        attemptsLeft--;
         cluster.get(Kind.LEASE, namespace, name)
                 .whenComplete((lease, failure) -> serial.execute(() -> {
                     if (failure != null) {
-                        again(failure, ours, unchanged);
+                        retry(failure, isFinishedHolder, previousVersion);
                         return;
                     }
                     String version = lease.getMetadata().getResourceVersion();
-                    if (ours.test(Objects.toString(lease.getSpec().getHolderIdentity(), ""))
-                            || version.equals(unchanged)
-                            || LeaseKeeper.isLeftBehind(lease, place.proof())) {
-                        delete(lease, ours, unchanged);
+                    if (isFinishedHolder.test(Objects.toString(lease.getSpec().getHolderIdentity(), ""))
+                            || version.equals(previousVersion)
+                            || LeaseKeeper.isAbandoned(lease, place.proof())) {
+                        delete(lease, isFinishedHolder, previousVersion);
                     } else if (!renewed) {
-                        renewed = !unchanged.isEmpty();
-                        later(LeaseKeeper.durationOf(lease).plusMillis(500), ours, version);
+                        renewed = !previousVersion.isEmpty();
+                        schedulePoll(LeaseKeeper.durationOf(lease).plusMillis(500), isFinishedHolder, version);
                     } else {
-                        gone.complete(null);
+                        finished.complete(null);
                     }
                 }));
     }
 
-    private void delete(Lease lease, Predicate<String> ours, String unchanged) {
-        DeleteOptions exactly = DeleteOptions.of(
+    private void delete(Lease lease, Predicate<String> isFinishedHolder, String previousVersion) {
+        DeleteOptions preconditions = DeleteOptions.of(
                         DeleteOptions.Propagation.BACKGROUND,
                         lease.getMetadata().getUid())
                 .at(lease.getMetadata().getResourceVersion());
-        cluster.delete(Kind.LEASE, namespace, name, exactly)
+        cluster.delete(Kind.LEASE, namespace, name, preconditions)
                 .whenComplete((done, failure) -> serial.execute(() -> {
                     if (failure != null) {
-                        again(failure, ours, unchanged);
+                        retry(failure, isFinishedHolder, previousVersion);
                     } else {
-                        gone.complete(null);
+                        finished.complete(null);
                     }
                 }));
     }
 
-    private void again(Throwable failure, Predicate<String> ours, String unchanged) {
+    private void retry(Throwable failure, Predicate<String> isFinishedHolder, String previousVersion) {
         KubeException cause = KubeCalls.cause(cluster.name(), "give up lease/" + name + " in " + namespace, failure);
-        boolean over = cause.reason() == Reason.NOT_FOUND || !cause.passing();
-        if (over || triesLeft <= 0) {
-            gone.complete(null);
+        boolean permanent = cause.reason() == Reason.NOT_FOUND || !cause.passing();
+        if (permanent || attemptsLeft <= 0) {
+            finished.complete(null);
         } else {
-            later(backoff.next(cause.retryAfter()), ours, unchanged);
+            schedulePoll(backoff.next(cause.retryAfter()), isFinishedHolder, previousVersion);
         }
     }
 
-    private void later(Duration delay, Predicate<String> ours, String unchanged) {
-        scheduler.after(delay, () -> serial.execute(() -> look(ours, unchanged)));
+    private void schedulePoll(Duration delay, Predicate<String> isFinishedHolder, String previousVersion) {
+        scheduler.after(delay, () -> serial.execute(() -> poll(isFinishedHolder, previousVersion)));
     }
 }

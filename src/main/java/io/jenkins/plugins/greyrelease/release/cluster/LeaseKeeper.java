@@ -43,9 +43,9 @@ public final class LeaseKeeper {
     static final Duration DURATION = Duration.ofSeconds(30);
     private static final Duration RENEW_EVERY = Duration.ofSeconds(10);
     /**
-     * The minimum ratio of the lease duration to the latency of the last renewal. The Lease is {@link #fresh} for two
-     * thirds of its duration. That leaves time for the next renewal, and for an equally slow write to arrive before the
-     * Lease expires.
+     * The minimum ratio of the lease duration to the latency of the last renewal. The Lease is {@link
+     * #isRecentlyRenewed} for two thirds of its duration. That leaves time for the next renewal, and for an equally
+     * slow write to arrive before the Lease expires.
      */
     private static final int DURATIONS_PER_WRITE = 4;
 
@@ -57,26 +57,26 @@ public final class LeaseKeeper {
     private final Scheduler scheduler;
     private final Executor serial;
     private final Backoff backoff;
-    private final LeaseCleanup remains;
+    private final LeaseCleanup cleanup;
     private final CompletableFuture<Void> acquired = new CompletableFuture<>();
     private Lease held;
     private volatile Lease watched;
     private Duration watchedSince = Duration.ZERO;
     private Duration renewedAt = Duration.ZERO;
     private Scheduler.Timer timer;
-    private Duration took = Duration.ZERO;
+    private Duration lastWriteLatency = Duration.ZERO;
     private Optional<Duration> pollInterval = Optional.empty();
     private boolean writing;
     private boolean lost;
     private boolean stopped;
     private Runnable onChange = () -> {};
-    private Consumer<KubeException> onTrouble = cause -> {};
+    private Consumer<KubeException> onFailure = cause -> {};
 
-    LeaseKeeper(Cluster cluster, ReleaseSpec spec, String holder, ProcessContext engine, Executor serial) {
+    LeaseKeeper(Cluster cluster, ReleaseSpec spec, String holder, ProcessContext process, Executor serial) {
         this(
-                new Place(cluster, spec.namespace(), ReleaseLabels.own(spec.app()), holder, engine.proof()),
-                engine.scheduler(),
-                engine.ids(),
+                new Place(cluster, spec.namespace(), ReleaseLabels.objectName(spec.app()), holder, process.proof()),
+                process.scheduler(),
+                process.ids(),
                 serial);
     }
 
@@ -90,7 +90,7 @@ public final class LeaseKeeper {
         this.scheduler = scheduler;
         this.serial = serial;
         this.backoff = new Backoff(ids, Duration.ofMillis(500), Duration.ofSeconds(10));
-        this.remains = new LeaseCleanup(place, scheduler, ids, serial);
+        this.cleanup = new LeaseCleanup(place, scheduler, ids, serial);
     }
 
     /**
@@ -116,7 +116,7 @@ public final class LeaseKeeper {
     }
 
     /** Whether the process that holds the Lease has provably ended. */
-    public static boolean isLeftBehind(Lease lease, ProcessProof proof) {
+    public static boolean isAbandoned(Lease lease, ProcessProof proof) {
         Map<String, String> annotations = lease.getMetadata().getAnnotations();
         String mark = annotations == null ? "" : annotations.getOrDefault(PROCESS, "");
         String owner = " " + lease.getSpec().getHolderIdentity();
@@ -127,11 +127,11 @@ public final class LeaseKeeper {
      * Acquires the Lease without a timeout. Completes when the Lease is held.
      *
      * @param listener called when the Lease is lost, renewed, or found to have another holder
-     * @param trouble called for each failed call
+     * @param failureListener called for each failed call
      */
-    public CompletableFuture<Void> acquire(Runnable listener, Consumer<KubeException> trouble) {
+    public CompletableFuture<Void> acquire(Runnable listener, Consumer<KubeException> failureListener) {
         onChange = listener;
-        onTrouble = trouble;
+        onFailure = failureListener;
         // The Lease usually does not exist, so reading it first would double the latency.
         create();
         return acquired;
@@ -149,7 +149,7 @@ public final class LeaseKeeper {
     }
 
     /** Whether the Lease was renewed recently enough to permit a write. */
-    public boolean fresh() {
+    public boolean isRecentlyRenewed() {
         return held != null
                 && !lost
                 && scheduler
@@ -165,7 +165,7 @@ public final class LeaseKeeper {
     }
 
     /** Returns the last observed other holder, or an empty string if there is none. */
-    public String other() {
+    public String otherHolder() {
         Lease seen = watched;
         return seen == null ? "" : Objects.toString(seen.getSpec().getHolderIdentity(), "");
     }
@@ -194,10 +194,10 @@ public final class LeaseKeeper {
     /** Releases the Lease. The future never fails: a Lease that could not be deleted expires. */
     public CompletableFuture<Void> giveUp() {
         detach();
-        return lost ? CompletableFuture.completedFuture(null) : remains.clear(holder::equals);
+        return lost ? CompletableFuture.completedFuture(null) : cleanup.clear(holder::equals);
     }
 
-    private void look() {
+    private void poll() {
         if (stopped) {
             return;
         }
@@ -211,7 +211,7 @@ public final class LeaseKeeper {
                     } else if (cause(failure).reason() == Reason.NOT_FOUND) {
                         create();
                     } else {
-                        again(cause(failure));
+                        retry(cause(failure));
                     }
                 }));
     }
@@ -229,7 +229,7 @@ public final class LeaseKeeper {
                 || owner == null
                 || owner.isEmpty()
                 || expired(lease)
-                || isLeftBehind(lease, place.proof())) {
+                || isAbandoned(lease, place.proof())) {
             int transitions = lease.getSpec().getLeaseTransitions() == null
                     ? 0
                     : lease.getSpec().getLeaseTransitions();
@@ -247,7 +247,7 @@ public final class LeaseKeeper {
             write(cluster.update(Kind.LEASE, lease, taken, WriteOptions.FOR_REAL));
         } else {
             timer = scheduler.after(
-                    pollInterval.orElse(durationOf(lease).plusMillis(500)), () -> serial.execute(this::look));
+                    pollInterval.orElse(durationOf(lease).plusMillis(500)), () -> serial.execute(this::poll));
             onChange.run();
         }
     }
@@ -272,7 +272,8 @@ public final class LeaseKeeper {
 
     /** The duration to write with the next renewal: longer if admission webhooks make writes slow. */
     private int seconds() {
-        return (int) Math.max(DURATION.toSeconds(), took.plusMillis(999).toSeconds() * DURATIONS_PER_WRITE);
+        return (int)
+                Math.max(DURATION.toSeconds(), lastWriteLatency.plusMillis(999).toSeconds() * DURATIONS_PER_WRITE);
     }
 
     private void create() {
@@ -299,16 +300,16 @@ public final class LeaseKeeper {
         writing = true;
         call.whenComplete((answer, failure) -> serial.execute(() -> {
             writing = false;
-            took = scheduler.elapsed().minus(sentAt);
+            lastWriteLatency = scheduler.elapsed().minus(sentAt);
             if (stopped) {
                 return;
             }
             if (failure != null) {
                 KubeException cause = cause(failure);
                 if (cause.reason() == Reason.ALREADY_EXISTS) {
-                    look();
+                    poll();
                 } else {
-                    again(cause);
+                    retry(cause);
                 }
                 return;
             }
@@ -316,17 +317,17 @@ public final class LeaseKeeper {
             renewedAt = sentAt;
             backoff.reset();
             cancel();
-            Duration rest = RENEW_EVERY.minus(took);
+            Duration rest = RENEW_EVERY.minus(lastWriteLatency);
             timer = scheduler.after(rest.isNegative() ? Duration.ZERO : rest, () -> serial.execute(this::renew));
             acquired.complete(null);
             onChange.run();
         }));
     }
 
-    private void again(KubeException cause) {
-        onTrouble.accept(cause);
+    private void retry(KubeException cause) {
+        onFailure.accept(cause);
         cancel();
-        timer = scheduler.after(backoff.next(cause.retryAfter()), () -> serial.execute(this::look));
+        timer = scheduler.after(backoff.next(cause.retryAfter()), () -> serial.execute(this::poll));
     }
 
     private void cancel() {

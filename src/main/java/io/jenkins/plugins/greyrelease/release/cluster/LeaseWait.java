@@ -23,33 +23,33 @@ import java.util.logging.Level;
  */
 final class LeaseWait {
     /** The interval for reading the labels, which the other release writes soon after acquiring the Lease. */
-    private static final Duration AGAIN = Duration.ofSeconds(2);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
     private static final AdminLog LOG = new AdminLog(LeaseWait.class);
 
-    private final RolloutContext place;
+    private final RolloutContext context;
     private final ReleaseSpec spec;
     private final String release;
-    private final ProcessContext engine;
+    private final ProcessContext process;
     private final Executor serial;
     private final RolloutListener listener;
-    private boolean asks;
-    private boolean over;
+    private boolean polling;
+    private boolean closed;
     private boolean occupied;
     private boolean mayWait;
     private boolean announced;
 
     LeaseWait(
-            RolloutContext place,
+            RolloutContext context,
             ReleaseSpec spec,
             String release,
-            ProcessContext engine,
+            ProcessContext process,
             Executor serial,
             RolloutListener listener) {
-        this.place = place;
+        this.context = context;
         this.spec = spec;
         this.release = release;
-        this.engine = engine;
+        this.process = process;
         this.serial = serial;
         this.listener = listener;
     }
@@ -60,55 +60,55 @@ final class LeaseWait {
      * @param mayWait false if this release holds a Lease in another cluster, which an identical release may be waiting
      *     for
      */
-    void seen(String holder, boolean mayWait) {
+    void onOtherHolder(String holder, boolean mayWait) {
         this.mayWait = mayWait;
-        if (!asks && !over) {
-            asks = true;
+        if (!polling && !closed) {
+            polling = true;
             if (holder.startsWith(LeaseKeeper.FAILOVER_HOLDER)) {
                 listener.log(
                         ReleaseEvent.Kind.WROTE, "waits: " + holder + " holds the lock while it moves the app's pods");
             }
-            look(holder);
+            poll(holder);
         }
     }
 
     /**
      * Called when this process has acquired the Lease.
      *
-     * @param before the holder while this process waited; empty if there was none
+     * @param previousHolder the holder while this process waited; empty if there was none
      */
-    void end(String before) {
+    void end(String previousHolder) {
         LOG.line(
-                before.isEmpty() ? Level.FINE : Level.INFO,
-                () -> AdminLog.place(place.name(), spec.namespace(), spec.app(), release)
+                previousHolder.isEmpty() ? Level.FINE : Level.INFO,
+                () -> AdminLog.prefix(context.name(), spec.namespace(), spec.app(), release)
                         + "this process drives it now"
-                        + (before.isEmpty() ? "" : "; it has taken over the Lease from " + before));
+                        + (previousHolder.isEmpty() ? "" : "; it has taken over the Lease from " + previousHolder));
         if (occupied) {
             listener.resumed();
         }
-        over = true;
+        closed = true;
     }
 
     /** Stops reporting. */
     void close() {
-        over = true;
+        closed = true;
     }
 
-    private void look(String holder) {
-        place.cluster()
-                .get(engine.strategy().kind(), spec.namespace(), spec.app())
+    private void poll(String holder) {
+        context.cluster()
+                .get(process.strategy().kind(), spec.namespace(), spec.app())
                 .whenComplete((stable, failure) -> serial.execute(() -> {
-                    if (over) {
+                    if (closed) {
                         return;
                     }
                     if (failure != null
                             || Workloads.label(stable, ReleaseLabels.RELEASE).isEmpty()) {
-                        engine.scheduler()
+                        process.scheduler()
                                 .after(
-                                        AGAIN,
+                                        POLL_INTERVAL,
                                         () -> serial.execute(() -> {
-                                            if (!over) {
-                                                look(holder);
+                                            if (!closed) {
+                                                poll(holder);
                                             }
                                         }));
                         return;
@@ -121,9 +121,9 @@ final class LeaseWait {
         String other = Workloads.label(stable, ReleaseLabels.RELEASE);
         if (other.equals(release)
                 || mayWait
-                        && PlanBinding.named(Workloads.label(stable, ReleaseLabels.PLAN), spec)
+                        && PlanBinding.matching(Workloads.label(stable, ReleaseLabels.PLAN), spec)
                                 .isPresent()) {
-            asks = other.equals(release); // otherwise recheck: mayWait can change
+            polling = other.equals(release); // otherwise recheck: mayWait can change
             if (announced) {
                 return;
             }
@@ -138,13 +138,17 @@ final class LeaseWait {
                                     : ""));
             return;
         }
-        ReleaseSpec here = engine.supply().in(place.member().spec(), spec);
-        new OtherRelease(place.cluster(), here, stable, engine.scheduler().now())
+        ReleaseSpec localSpec = process.imageSources().in(context.member().spec(), spec);
+        new OtherRelease(
+                        context.cluster(),
+                        localSpec,
+                        stable,
+                        process.scheduler().now())
                 .words()
-                .thenAccept(words -> serial.execute(() -> {
-                    if (!over) {
+                .thenAccept(description -> serial.execute(() -> {
+                    if (!closed) {
                         occupied = true;
-                        listener.occupied(words.text());
+                        listener.occupied(description.text());
                     }
                 }));
     }

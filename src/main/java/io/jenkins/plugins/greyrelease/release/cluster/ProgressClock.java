@@ -12,46 +12,46 @@ import java.util.stream.Stream;
 /** Tracks the time of the last progress: a write, a newly ready pod, or one fewer terminating pod. */
 final class ProgressClock {
     private Duration at = Duration.ZERO;
-    private boolean begun;
+    private boolean started;
     /**
      * The pods that have been ready since the slice started. A count is not enough, because one pod may become ready
      * while another terminates.
      */
     private final Set<String> ready = new HashSet<>();
 
-    private int fewestLeaving;
+    private int fewestTerminating;
     /** The last observed drain reservations. A change counts as progress. */
     private String claims = "";
 
     /** Resets the clock, for a new slice or after a write by this process. */
-    void begin(Duration now) {
+    void reset(Duration now) {
         at = now;
-        begun = false;
+        started = false;
         ready.clear();
-        fewestLeaving = Integer.MAX_VALUE;
+        fewestTerminating = Integer.MAX_VALUE;
     }
 
-    void note(AppSnapshot seen, Duration now) {
+    void note(AppSnapshot snapshot, Duration now) {
         boolean more = false;
-        int leaving = 0;
-        for (Pod pod : seen.pods()) {
+        int terminating = 0;
+        for (Pod pod : snapshot.pods()) {
             if (pod.getMetadata().getDeletionTimestamp() != null) {
-                leaving++;
+                terminating++;
             } else if (PodState.ready(pod)) {
                 more |= ready.add(pod.getMetadata().getUid());
             }
         }
-        String claimed = Stream.concat(seen.stable().stream(), seen.canary().stream())
+        String claimed = Stream.concat(snapshot.stable().stream(), snapshot.canary().stream())
                 .flatMap(each -> DrainReservation.on(each).stream())
                 .toList()
                 .toString();
         boolean claimsMoved = !claims.isEmpty() && !claimed.equals(claims);
         claims = claimed;
-        if (claimsMoved || begun && (more || leaving < fewestLeaving)) {
+        if (claimsMoved || started && (more || terminating < fewestTerminating)) {
             at = now;
         }
-        begun = true;
-        fewestLeaving = Math.min(fewestLeaving, leaving);
+        started = true;
+        fewestTerminating = Math.min(fewestTerminating, terminating);
     }
 
     Duration at() {

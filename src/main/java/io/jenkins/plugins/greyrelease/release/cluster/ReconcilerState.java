@@ -13,7 +13,7 @@ import java.util.function.Predicate;
  *
  * @param changePending whether the cluster has changed during a call, so that another decision is due after it
  * @param reported the outcome of the current goal that was last reported to the release
- * @param provenUntil see {@link #PROVEN}
+ * @param provenUntil see {@link #LIVE_READ_VALIDITY}
  * @param holderAsked whether the Lease was renewed to find out which process has taken the release over
  */
 record ReconcilerState(
@@ -29,7 +29,7 @@ record ReconcilerState(
      * A batch needs no live read if it is reached this soon after the write that scales stable down. That write was
      * based on a live read, and caches that show the stable pods terminating are newer than that read.
      */
-    static final Duration PROVEN = Duration.ofSeconds(2);
+    static final Duration LIVE_READ_VALIDITY = Duration.ofSeconds(2);
 
     /** At most one call is in flight. A write that fails leads to {@code READING}, because it may have succeeded. */
     enum Phase {
@@ -127,7 +127,7 @@ record ReconcilerState(
 
     /** @param live whether all writes that have succeeded were decided on a live read */
     ReconcilerState written(boolean live, Duration now) {
-        Duration until = live ? now.plus(PROVEN) : Duration.ZERO;
+        Duration until = live ? now.plus(LIVE_READ_VALIDITY) : Duration.ZERO;
         return new ReconcilerState(phase, changePending, reported, until, holderAsked).in(Phase.IDLE);
     }
 

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 
 /** Tracks the writes that the API server rejected with a non-transient error, by target object. */
 final class RejectedWrites {
-    private static final Set<Reason> LASTING = Set.of(Reason.FORBIDDEN, Reason.INVALID, Reason.QUOTA);
+    private static final Set<Reason> PERMANENT_REASONS = Set.of(Reason.FORBIDDEN, Reason.INVALID, Reason.QUOTA);
 
     private static final String CODE = "refused";
 
@@ -20,16 +20,16 @@ final class RejectedWrites {
 
     /** Records a rejected write. Returns false for transient failures. */
     boolean note(String target, KubeException cause) {
-        boolean lasting = LASTING.contains(cause.reason());
-        if (lasting) {
+        boolean permanent = PERMANENT_REASONS.contains(cause.reason());
+        if (permanent) {
             causes.put(target, cause);
         }
-        return lasting;
+        return permanent;
     }
 
-    /** Whether {@link #move} returned this action for a rejected write. */
-    static boolean isOne(RolloutAction move) {
-        return move instanceof RolloutAction.Stop stop && CODE.equals(stop.code());
+    /** Whether {@link #actionFor} returned this action for a rejected write. */
+    static boolean isRejection(RolloutAction action) {
+        return action instanceof RolloutAction.Stop stop && CODE.equals(stop.code());
     }
 
     boolean contains(Write write) {
@@ -55,15 +55,16 @@ final class RejectedWrites {
      * cluster rejects counts as a failed canary. Missing permissions are unrelated to the canary and would also block a
      * rollback, so a user must decide.
      */
-    RolloutAction move(Write write, RolloutGoal goal) {
+    RolloutAction actionFor(Write write, RolloutGoal goal) {
         Write rejected = first(write).orElseThrow();
         KubeException cause = causes.get(ActionWriter.target(rejected));
-        String why = "the API server refuses to " + rejected.why() + " (" + cause.getMessage() + ")";
+        String reason = "the API server refuses to " + rejected.reason() + " (" + cause.getMessage() + ")";
         return goal instanceof RolloutGoal.Grow && cause.reason() != Reason.FORBIDDEN
-                ? new RolloutAction.Failed(why)
+                ? new RolloutAction.Failed(reason)
                 : new RolloutAction.Stop(
                         CODE,
-                        why + ". Give the rights back or change the rule that forbids it; it is tried again each minute"
+                        reason
+                                + ". Give the rights back or change the rule that forbids it; it is tried again each minute"
                                 + " and goes on when it is allowed");
     }
 }

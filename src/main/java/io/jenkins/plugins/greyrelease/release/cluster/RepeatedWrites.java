@@ -29,7 +29,7 @@ final class RepeatedWrites {
         recent.values()
                 .removeIf(times ->
                         times.size() < LIMIT && now.minus(times.getLast()).compareTo(WINDOW) > 0);
-        Deque<Duration> times = recent.computeIfAbsent(write.why(), why -> new ArrayDeque<>());
+        Deque<Duration> times = recent.computeIfAbsent(write.reason(), why -> new ArrayDeque<>());
         times.removeIf(time -> now.minus(time).compareTo(WINDOW) > 0);
         times.add(now);
         if (times.size() >= LIMIT) {
@@ -40,13 +40,13 @@ final class RepeatedWrites {
     /** Returns the pause that replaces this write if it has been repeated too often. */
     Optional<RolloutAction> stop(Write write) {
         return write.calls().stream()
-                .filter(call ->
-                        recent.containsKey(call.why()) && recent.get(call.why()).size() >= LIMIT)
+                .filter(call -> recent.containsKey(call.reason())
+                        && recent.get(call.reason()).size() >= LIMIT)
                 .findFirst()
                 .map(call -> new RolloutAction.Stop(
                         "repeated-write",
                         "the release repeated the same write to " + ActionWriter.target(call) + " " + LIMIT
-                                + " times within " + WINDOW.toMinutes() + " minutes (" + call.why()
+                                + " times within " + WINDOW.toMinutes() + " minutes (" + call.reason()
                                 + "). A GitOps tool, another controller or a webhook probably undoes it. Stop that"
                                 + " client from changing the object, then resume or roll back the release"));
     }

@@ -9,7 +9,7 @@ import io.jenkins.plugins.greyrelease.runtime.Message;
 public interface RolloutListener {
 
     /** This process has acquired the Lease and now owns the release in the cluster. */
-    void driving();
+    void ownershipAcquired();
 
     /**
      * Another release of the app has started in the cluster after preflight.

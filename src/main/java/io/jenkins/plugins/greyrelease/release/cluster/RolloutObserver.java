@@ -27,8 +27,8 @@ final class RolloutObserver {
     private volatile AppSnapshot last;
     private ObjectMeta newest;
     private int desired = -1;
-    private boolean told;
-    private String asked = "";
+    private boolean rollbackReported;
+    private String lastCommand = "";
 
     RolloutObserver(WorkloadModel model, RolloutTerms terms, RolloutListener listener) {
         this.model = model;
@@ -39,30 +39,30 @@ final class RolloutObserver {
     /** Called with each new snapshot. */
     void note(AppSnapshot seen) {
         last = seen;
-        Optional<? extends HasMetadata> held =
+        Optional<? extends HasMetadata> locked =
                 seen.stable().filter(s -> terms.release().equals(Workloads.label(s, ReleaseLabels.RELEASE)));
-        int wanted = held.filter(this::isCurrent)
+        int wanted = locked.filter(this::isCurrent)
                 .map(s -> Workloads.desired(s, terms))
                 .orElse(desired);
         if (wanted >= 0 && wanted != desired) {
             desired = wanted;
             listener.desiredPodsChanged(wanted);
         }
-        String phase = held.map(s -> Workloads.label(s, ReleaseLabels.PHASE)).orElse("");
-        if (!told && ReleasePhase.BACK_ALL.label().equals(phase)) {
-            told = true;
+        String phase = locked.map(s -> Workloads.label(s, ReleaseLabels.PHASE)).orElse("");
+        if (!rollbackReported && ReleasePhase.BACK_ALL.label().equals(phase)) {
+            rollbackReported = true;
             listener.rollbackLabelled();
         }
-        String asks = held.map(s -> Workloads.label(s, ReleaseLabels.ASKED))
+        String command = locked.map(s -> Workloads.label(s, ReleaseLabels.ASKED))
                 .or(() -> seen.stable()
                         .filter(s -> Workloads.label(s, ReleaseLabels.RELEASE).isEmpty())
                         .map(s -> Workloads.label(s, ReleaseLabels.ASKED))
                         .filter(label -> CommandLabel.isFor(terms.release(), label)))
                 .orElse("");
         // Every command has its own nonce. A cache may still show a command whose label was removed.
-        if (!asks.isEmpty() && !asks.equals(asked)) {
-            asked = asks;
-            listener.commandReceived(asks);
+        if (!command.isEmpty() && !command.equals(lastCommand)) {
+            lastCommand = command;
+            listener.commandReceived(command);
         }
         listener.observed();
     }

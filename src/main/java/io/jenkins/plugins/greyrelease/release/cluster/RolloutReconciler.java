@@ -39,7 +39,7 @@ import java.util.logging.Level;
  * <p>Confined to the release's executor.
  */
 final class RolloutReconciler {
-    private static final Duration REFUSED_AGAIN = Duration.ofSeconds(60);
+    private static final Duration REJECTED_RETRY_INTERVAL = Duration.ofSeconds(60);
 
     private static final AdminLog LOG = new AdminLog(RolloutReconciler.class);
 
@@ -64,9 +64,9 @@ final class RolloutReconciler {
     private final Lockout lockout;
     private RolloutGoal goal = new RolloutGoal.Hold();
     private ReconcilerState state = ReconcilerState.INITIAL;
-    private volatile Message doing = Message.plain("reading");
+    private volatile Message status = Message.plain("reading");
     private boolean hasWritten;
-    private String answered = "";
+    private String handledCommand = "";
     private Scheduler.Timer timer;
 
     /**
@@ -75,7 +75,7 @@ final class RolloutReconciler {
      * @param config the ConfigMap that the new version reads, if this release includes one
      */
     record Setting(
-            ProcessContext engine,
+            ProcessContext process,
             Executor serial,
             RolloutListener listener,
             Optional<ConfigMap> config,
@@ -96,29 +96,29 @@ final class RolloutReconciler {
     }
 
     RolloutReconciler(RolloutContext context, LeaseKeeper lease, RolloutTerms terms, Setting setting) {
-        ProcessContext engine = setting.engine();
+        ProcessContext process = setting.process();
         this.cluster = context.cluster();
-        this.strategy = engine.strategy();
+        this.strategy = process.strategy();
         this.terms = terms;
-        this.scheduler = engine.scheduler();
+        this.scheduler = process.scheduler();
         this.serial = setting.serial();
         this.lease = lease;
         this.listener = setting.listener();
         this.config = new NewConfigMap(strategy, setting.config());
         this.lockout = setting.lockout();
-        this.backoff = new Backoff(engine.ids(), Duration.ofMillis(200), Duration.ofSeconds(30));
+        this.backoff = new Backoff(process.ids(), Duration.ofMillis(200), Duration.ofSeconds(30));
         this.reachability = new ClusterReachability(scheduler, serial, listener);
         this.observer = new RolloutObserver(strategy, terms, listener);
-        this.gateways = new GatewayProbes(cluster, scheduler, serial, this::look);
-        progress.begin(scheduler.elapsed());
+        this.gateways = new GatewayProbes(cluster, scheduler, serial, this::reconcile);
+        progress.reset(scheduler.elapsed());
         this.changes = new Debouncer(scheduler, serial, this::changed);
         this.informers = new AppInformers(
-                new AppInformers.Shared(strategy, engine.informers(), engine.traffic()),
+                new AppInformers.Shared(strategy, process.informers(), process.traffic()),
                 cluster,
                 terms,
                 context.selector(),
                 changes);
-        serial.execute(this::look);
+        serial.execute(this::reconcile);
     }
 
     void goal(RolloutGoal wanted) {
@@ -129,17 +129,17 @@ final class RolloutReconciler {
                 repeated.clear();
             }
             goal = wanted;
-            changes.always(wanted instanceof RolloutGoal.Promote);
+            changes.setImmediate(wanted instanceof RolloutGoal.Promote);
             state = state.unsettled();
-            progress.begin(scheduler.elapsed());
-            look();
+            progress.reset(scheduler.elapsed());
+            reconcile();
         }
     }
 
     /** Called when the command in the cluster's label was executed or rejected. */
-    void answered(String label) {
-        answered = label;
-        look();
+    void onCommandHandled(String label) {
+        handledCommand = label;
+        reconcile();
     }
 
     /**
@@ -148,13 +148,13 @@ final class RolloutReconciler {
      */
     void renewed() {
         if (lease.lost() || !state.isAtRest()) {
-            look();
+            reconcile();
         }
     }
 
     /** Called when the Lease could not be renewed. Nothing is written without the Lease. */
     void leaseFailed(KubeException cause) {
-        reachability.stopped(cause);
+        reachability.onWriteFailure(cause);
     }
 
     /** Clears failures and rejected writes, because a user requested a retry. */
@@ -162,8 +162,8 @@ final class RolloutReconciler {
         state = state.unsettled();
         rejected.clear();
         repeated.clear();
-        progress.begin(scheduler.elapsed());
-        look();
+        progress.reset(scheduler.elapsed());
+        reconcile();
     }
 
     /** See {@link AppInformers#selector(Track)}. */
@@ -178,7 +178,7 @@ final class RolloutReconciler {
 
     /** Returns the human-readable status. Thread-safe. */
     Message status() {
-        return reachability.lost() ? Message.plain("unreachable") : doing;
+        return reachability.isUnreachable() ? Message.plain("unreachable") : status;
     }
 
     /** Returns the last observed pod counts, or empty if nothing was read yet. Thread-safe. */
@@ -210,12 +210,12 @@ final class RolloutReconciler {
 
     /** Reconciles, and returns whether the caches had synced. */
     private boolean changed() {
-        look();
+        reconcile();
         return informers.synced();
     }
 
     /** Reconciles from the caches. Called on every change. */
-    void look() {
+    void reconcile() {
         if (state.isClosed()) {
             return;
         }
@@ -223,7 +223,7 @@ final class RolloutReconciler {
         state = state.changed();
         if (state.changePending()) {
             if (informers.synced()) { // receive commands even during a slow write
-                observer.note(informers.seen(informers.cached(), frame(false)));
+                observer.note(informers.snapshot(informers.cached(), frame(false)));
             }
             return;
         }
@@ -231,21 +231,21 @@ final class RolloutReconciler {
             return;
         }
         if (lease.lost() && !lockout.isActive()) {
-            settle(RolloutAction.Stop.takenOver(terms.app(), cluster.name(), lease.other()), true);
+            settle(RolloutAction.Stop.takenOver(terms.app(), cluster.name(), lease.otherHolder()), true);
             return;
         }
         act(decide(informers.cached(), false));
     }
 
     private Decision decide(AppObjects objects, boolean live) {
-        AppSnapshot seen = informers.seen(objects, frame(live));
-        boolean lockedByOther = seen.stable()
+        AppSnapshot snapshot = informers.snapshot(objects, frame(live));
+        boolean lockedByOther = snapshot.stable()
                 .filter(stable -> Workloads.isLockedByOther(stable, terms.release()))
                 .isPresent();
-        gateways.note(seen.routes().probes());
-        progress.note(seen, scheduler.elapsed());
-        observer.note(seen);
-        AppSnapshot timed = seen.timed(progress.at(), routes.note(seen.routes(), scheduler.elapsed()));
+        gateways.note(snapshot.routes().probes());
+        progress.note(snapshot, scheduler.elapsed());
+        observer.note(snapshot);
+        AppSnapshot timed = snapshot.timed(progress.at(), routes.note(snapshot.routes(), scheduler.elapsed()));
         RolloutAction next = config.before(strategy.next(timed, goal, terms));
         return new Decision(
                 next instanceof Write write ? repeated.stop(write).orElse(write) : next, live, lockedByOther);
@@ -257,14 +257,15 @@ final class RolloutReconciler {
             // A rollback skips a repeatedly undone write if that write is optional.
             futile.addAll(repeated.targets());
         }
-        return new AppSnapshot.Frame(futile, scheduler.elapsed(), progress.at(), gateways.heard(), live, answered);
+        return new AppSnapshot.Frame(
+                futile, scheduler.elapsed(), progress.at(), gateways.responses(), live, handledCommand);
     }
 
     private void act(Decision decision) {
         RolloutAction action = decision.action();
         switch (state.step(decision, lockout.isActive(), rejected::contains)) {
             case NOTHING -> {}
-            case CONFIRM_LOCK -> lookLive(Duration.ZERO);
+            case CONFIRM_LOCK -> reconcileLive(Duration.ZERO);
             case START_LOCKOUT -> {
                 lockout.start();
                 act(decision);
@@ -274,12 +275,12 @@ final class RolloutReconciler {
                 lockout.end();
             }
             case REPORT_REJECTION -> {
-                reachability.written();
-                settle(rejected.move((Write) action, goal), decision.live());
+                reachability.onWriteSuccess();
+                settle(rejected.actionFor((Write) action, goal), decision.live());
             }
             case CONFIRM_WRITE -> {
                 announce((Write) action);
-                lookLive(Duration.ZERO);
+                reconcileLive(Duration.ZERO);
             }
             case WRITE -> {
                 announce((Write) action);
@@ -289,7 +290,7 @@ final class RolloutReconciler {
             case ASK_HOLDER -> {
                 nothingToWrite();
                 state = state.askedHolder();
-                doing = Message.plain("asking who drives the release");
+                status = Message.plain("asking who drives the release");
                 lease.renew();
             }
             case REPORT -> {
@@ -301,24 +302,24 @@ final class RolloutReconciler {
 
     private void announce(Write write) {
         cancel();
-        reachability.wants(write.why());
-        if (state.reported().filter(RejectedWrites::isOne).isEmpty()) {
+        reachability.onWriteAttempt(write.reason());
+        if (state.reported().filter(RejectedWrites::isRejection).isEmpty()) {
             resumed();
         }
-        doing = write.message();
+        status = write.message();
     }
 
     private void nothingToWrite() {
         cancel();
-        reachability.written();
+        reachability.onWriteSuccess();
     }
 
     private void await(RolloutAction.Wait wait) {
         nothingToWrite();
         resumed();
-        doing = Message.of("status.waiting-for", "waiting for {0}", wait.message());
+        status = Message.of("status.waiting-for", "waiting for {0}", wait.message());
         if (!wait.atMost().isZero()) {
-            timer = scheduler.after(wait.atMost(), () -> serial.execute(this::look));
+            timer = scheduler.after(wait.atMost(), () -> serial.execute(this::reconcile));
         }
     }
 
@@ -331,11 +332,11 @@ final class RolloutReconciler {
 
     private void settle(RolloutAction outcome, boolean live) {
         if (!live && state.needsConfirmation(outcome, scheduler.elapsed())) {
-            lookLive(Duration.ZERO);
+            reconcileLive(Duration.ZERO);
             return;
         }
         if (timer == null && outcome instanceof RolloutAction.Stop) {
-            timer = scheduler.after(REFUSED_AGAIN, () -> serial.execute(this::tryRefused));
+            timer = scheduler.after(REJECTED_RETRY_INTERVAL, () -> serial.execute(this::retryRejected));
         }
         if (state.hasReported(outcome)) {
             return;
@@ -343,20 +344,20 @@ final class RolloutReconciler {
             resumed();
         }
         state = state.settled(outcome);
-        doing = ActionWriter.words(outcome);
+        status = ActionWriter.describe(outcome);
         listener.settled(goal, outcome);
     }
 
     /** Retries rejected writes, because restoring permissions triggers no event. */
-    private void tryRefused() {
+    private void retryRejected() {
         timer = null;
         if (!rejected.targets().isEmpty()) {
             rejected.clear();
-            look();
+            reconcile();
         }
     }
 
-    private void lookLive(Duration delay) {
+    private void reconcileLive(Duration delay) {
         state = state.in(Phase.READING);
         if (delay.isZero()) {
             readLive();
@@ -377,23 +378,23 @@ final class RolloutReconciler {
                     }
                     if (failure != null) {
                         KubeException cause = KubeCalls.cause(cluster.name(), "read " + terms.app(), failure);
-                        reachability.failed(cause.message());
-                        again(cause);
+                        reachability.onReadFailure(cause.message());
+                        retryAfter(cause);
                         return;
                     }
-                    reachability.answered();
+                    reachability.onReadSuccess();
                     state = state.in(Phase.IDLE);
                     act(decide(objects, true));
                     if (state.changePending() && state.phase() == Phase.IDLE) {
-                        look();
+                        reconcile();
                     }
                 }));
     }
 
     private void write(Write write) {
-        if (!lease.fresh()) {
+        if (!lease.isRecentlyRenewed()) {
             lease.renew();
-            doing = Message.plain("renewing its lease");
+            status = Message.plain("renewing its lease");
             return;
         }
         state = state.in(Phase.WRITING);
@@ -410,7 +411,7 @@ final class RolloutReconciler {
         List<ActionWriter.Answer> failures =
                 answers.stream().filter(each -> each.failure().isPresent()).toList();
         if (failures.isEmpty()) {
-            reachability.written();
+            reachability.onWriteSuccess();
             backoff.reset();
             resumed();
         }
@@ -419,40 +420,40 @@ final class RolloutReconciler {
                 done.object().ifPresent(informers::written);
                 config.wrote(done.write());
                 repeated.note(done.write(), scheduler.elapsed());
-                progress.begin(scheduler.elapsed());
-                listener.log(done.write().says(), done.write().message());
+                progress.reset(scheduler.elapsed());
+                listener.log(done.write().eventKind(), done.write().message());
             }
         }
         if (failures.isEmpty()) {
             boolean live = answers.stream().allMatch(each -> each.write().needsLiveRead());
             state = state.written(live, scheduler.elapsed());
-            look();
+            reconcile();
             return;
         }
-        KubeException passing = null;
+        KubeException transientFailure = null;
         for (ActionWriter.Answer failed : failures) {
             KubeException cause = failed.failure().orElseThrow();
-            passing = rejected.note(ActionWriter.target(failed.write()), cause) ? passing : cause;
+            transientFailure = rejected.note(ActionWriter.target(failed.write()), cause) ? transientFailure : cause;
         }
-        if (passing == null) {
-            reachability.written();
+        if (transientFailure == null) {
+            reachability.onWriteSuccess();
         } else {
-            reachability.stopped(passing);
+            reachability.onWriteFailure(transientFailure);
         }
-        again(passing == null ? failures.get(0).failure().orElseThrow() : passing);
+        retryAfter(transientFailure == null ? failures.get(0).failure().orElseThrow() : transientFailure);
     }
 
     /** After a failed call, reads the cluster live before anything else: the write may have succeeded. */
-    private void again(KubeException cause) {
-        doing = Message.of("status.retrying", "trying again after: {0}", cause.message());
+    private void retryAfter(KubeException cause) {
+        status = Message.of("status.retrying", "trying again after: {0}", cause.message());
         LOG.line(
                 Level.FINE,
-                () -> AdminLog.place(cluster.name(), terms.namespace(), terms.app(), terms.release()) + doing);
-        boolean overtaken = cause.reason() == KubeException.Reason.CONFLICT && backoff.failures() == 0;
+                () -> AdminLog.prefix(cluster.name(), terms.namespace(), terms.app(), terms.release()) + status);
+        boolean firstConflict = cause.reason() == KubeException.Reason.CONFLICT && backoff.failures() == 0;
         Duration wait = backoff.next(cause.retryAfter());
         // Status updates by controllers cause frequent conflicts. The new version is already readable, so retry at
         // once.
-        lookLive(overtaken ? Duration.ZERO : wait);
+        reconcileLive(firstConflict ? Duration.ZERO : wait);
     }
 
     private void cancel() {

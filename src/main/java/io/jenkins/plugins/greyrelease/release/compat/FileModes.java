@@ -24,13 +24,13 @@ public final class FileModes {
      * Whether the first mode is the misread form of the second, either from a cluster or from a manifest, where 0400
      * was read as 400.
      */
-    public static boolean spoiled(int mode, int before) {
+    public static boolean isMisreadOf(int mode, int before) {
         return mode != before
                 && (mode == misread(before) || mode == misread(Integer.parseInt(Integer.toOctalString(before))));
     }
 
     /** The most likely original of this mode, for which {@link #mayBeMisread} is true: 0400, 0770 or similar. */
-    public static int likely(int mode) {
+    public static int likelyOriginal(int mode) {
         return mode == 0 ? 0400 : 500 + mode;
     }
 
@@ -57,7 +57,7 @@ public final class FileModes {
 
     /** The misread form of a mode; most modes stay the same. */
     public static int misread(int mode) {
-        boolean spoiled = mode >= 100 && mode / 10 % 10 == 0 && mode % 10 < 8;
-        return spoiled ? mode % 10 : mode;
+        boolean affected = mode >= 100 && mode / 10 % 10 == 0 && mode % 10 < 8;
+        return affected ? mode % 10 : mode;
     }
 }

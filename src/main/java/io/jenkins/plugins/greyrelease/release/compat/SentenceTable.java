@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 public final class SentenceTable {
 
     /** The arguments of a template with at most this many letters match only single words. */
-    private static final int FEW = 3;
+    private static final int MAX_SHORT_TEMPLATE_LETTERS = 3;
 
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\d}");
 
@@ -29,7 +29,8 @@ public final class SentenceTable {
         static Template of(String english, String code) {
             String letters = english.replaceAll("\\P{L}", "");
             // "{0} in {1}" would otherwise match almost any sentence.
-            String argument = letters.isEmpty() || letters.length() > FEW ? "(.+?)" : "([^\\s,;:?!]+)";
+            String argument =
+                    letters.isEmpty() || letters.length() > MAX_SHORT_TEMPLATE_LETTERS ? "(.+?)" : "([^\\s,;:?!]+)";
             String regex = Arrays.stream(PLACEHOLDER.split(english, -1))
                     .map(Pattern::quote)
                     .collect(Collectors.joining(argument));

@@ -22,12 +22,12 @@ import java.util.stream.Stream;
 /** Decides how a release treats the app's autoscaler: stays within its bounds, freezes it, and restores it. */
 public final class AutoscalerDecision {
     /** An HPA syncs every 15 s, so a decision made before the freeze has been written after this time. */
-    static final Duration SYNC = Duration.ofSeconds(16);
+    static final Duration HPA_SYNC_WAIT = Duration.ofSeconds(16);
 
     private AutoscalerDecision() {}
 
     private static Autoscalers of(RolloutView view) {
-        return Autoscalers.of(view.seen().autoscalers(), view.seen().scaledObjects(), List.of(), view.stable());
+        return Autoscalers.of(view.snapshot().autoscalers(), view.snapshot().scaledObjects(), List.of(), view.stable());
     }
 
     /** Returns the total number of stable and canary pods that the autoscaler's current maximum allows. */
@@ -62,13 +62,13 @@ public final class AutoscalerDecision {
             // This release holds the lock, so the freeze is left over from a release that is no longer in progress.
             return thaw(view);
         }
-        Optional<RolloutAction> frozen = move(
+        Optional<RolloutAction> frozen = toAction(
                 view, scaler.kind(), scaler.object(), scaler.freeze(view.terms().release()), FREEZE);
         return frozen.isPresent() || !settle ? frozen : settled(view);
     }
 
     private static Optional<RolloutAction> settled(RolloutView view) {
-        Duration left = SYNC.minus(view.idle());
+        Duration left = HPA_SYNC_WAIT.minus(view.idle());
         return left.isNegative() || left.isZero()
                 ? Optional.empty()
                 : Optional.of(new Wait("the autoscaler's last decision before it was frozen", left));
@@ -76,7 +76,7 @@ public final class AutoscalerDecision {
 
     /** Whether this release has frozen an autoscaler of the app. */
     public static boolean frozen(RolloutView view) {
-        return Stream.concat(view.seen().autoscalers().stream(), view.seen().scaledObjects().stream())
+        return Stream.concat(view.snapshot().autoscalers().stream(), view.snapshot().scaledObjects().stream())
                 .anyMatch(each -> AutoscalerFreeze.frozenBy(each)
                         .filter(view.terms().release()::equals)
                         .isPresent());
@@ -85,17 +85,18 @@ public final class AutoscalerDecision {
     /** Undoes a freeze. Returns empty if nothing is frozen. */
     public static Optional<RolloutAction> thaw(RolloutView view) {
         return Stream.concat(
-                        view.seen().autoscalers().stream()
-                                .map(hpa -> move(view, Kind.HPA, hpa, AutoscalerFreeze.thaw(hpa), THAW)),
-                        view.seen().scaledObjects().stream()
-                                .map(keda -> move(view, Kind.SCALED_OBJECT, keda, AutoscalerFreeze.thaw(keda), THAW)))
+                        view.snapshot().autoscalers().stream()
+                                .map(hpa -> toAction(view, Kind.HPA, hpa, AutoscalerFreeze.thaw(hpa), THAW)),
+                        view.snapshot().scaledObjects().stream()
+                                .map(keda ->
+                                        toAction(view, Kind.SCALED_OBJECT, keda, AutoscalerFreeze.thaw(keda), THAW)))
                 .flatMap(Optional::stream)
                 .findFirst();
     }
 
-    private static Optional<RolloutAction> move(
-            RolloutView view, Kind<?> kind, HasMetadata object, FreezeWrite move, ReleaseEvent.Kind what) {
-        if (move instanceof FreezeWrite.Write write) {
+    private static Optional<RolloutAction> toAction(
+            RolloutView view, Kind<?> kind, HasMetadata object, FreezeWrite freezeWrite, ReleaseEvent.Kind eventKind) {
+        if (freezeWrite instanceof FreezeWrite.Write write) {
             String kept = write.kept().isEmpty()
                     ? ""
                     : ", leaving what somebody changed meanwhile: " + String.join(", ", write.kept());
@@ -104,13 +105,13 @@ public final class AutoscalerDecision {
                     view.terms().namespace(),
                     object.getMetadata().getName(),
                     write.patch(),
-                    (what == FREEZE ? "freeze " : "thaw ")
+                    (eventKind == FREEZE ? "freeze " : "thaw ")
                             + named(kind, object)
-                            + (what == FREEZE ? ": the load is not followed until it is thawed" : kept),
+                            + (eventKind == FREEZE ? ": the load is not followed until it is thawed" : kept),
                     false,
-                    what));
+                    eventKind));
         }
-        return move instanceof FreezeWrite.Refuse refuse
+        return freezeWrite instanceof FreezeWrite.Refuse refuse
                 ? Optional.of(new Stop("autoscaler", refuse.reason()))
                 : Optional.empty();
     }

@@ -38,38 +38,38 @@ public final class FleetDecision {
 
     public static FleetActions next(FleetState state) {
         if (state.intent() == Intent.BACK) {
-            return back(state);
+            return rollBack(state);
         }
         boolean allEnded = state.groups().stream()
                 .allMatch(group -> group.clusters().stream().allMatch(cluster -> ended(state, group, cluster)));
         return allEnded
                 ? forward(state)
-                : state.pause().map(why -> paused(state, why)).orElseGet(() -> forward(state));
+                : state.pause().map(reason -> paused(state, reason)).orElseGet(() -> forward(state));
     }
 
     /**
      * While paused, no canary is scaled up. Clusters that are already rolling back individually continue. At least one
      * unfinished cluster is locked and has the pause label, so that the next process finds the pause.
      */
-    private static FleetActions paused(FleetState state, PauseReason why) {
-        RolloutGoal pause = new RolloutGoal.Pause(why.label());
+    private static FleetActions paused(FleetState state, PauseReason reason) {
+        RolloutGoal pause = new RolloutGoal.Pause(reason.label());
         Map<String, RolloutGoal> goals = goals(state, new RolloutGoal.Hold());
         Optional<String> next = Optional.empty();
-        boolean said = false;
+        boolean pauseLabelled = false;
         for (WaveGroup group : state.groups()) {
             for (String cluster : group.clusters()) {
-                Stage stage = state.standing(cluster).stage();
-                if (stage == Stage.BACK || group.left() && stage != Stage.OLD && stage != Stage.UNTOUCHED) {
+                Stage stage = state.progressOf(cluster).stage();
+                if (stage == Stage.BACK || group.abandoned() && stage != Stage.OLD && stage != Stage.UNTOUCHED) {
                     goals.put(cluster, new RolloutGoal.Back(false));
                 } else if (stage == Stage.RESERVED || stage == Stage.FORWARD || stage == Stage.PROMOTING) {
-                    goals.put(cluster, new RolloutGoal.Pause(why.label(), progressInPause(state, group, cluster)));
-                    said = true;
-                } else if (stage == Stage.UNTOUCHED && !group.left() && next.isEmpty()) {
+                    goals.put(cluster, new RolloutGoal.Pause(reason.label(), progressInPause(state, group, cluster)));
+                    pauseLabelled = true;
+                } else if (stage == Stage.UNTOUCHED && !group.abandoned() && next.isEmpty()) {
                     next = Optional.of(cluster);
                 }
             }
         }
-        if (!said) {
+        if (!pauseLabelled) {
             next.ifPresent(cluster -> goals.put(cluster, pause));
         }
         return new FleetActions(goals, Set.of(), List.of());
@@ -80,10 +80,10 @@ public final class FleetDecision {
      * that would imply the pass.
      */
     private static CheckProgress progressInPause(FleetState state, WaveGroup group, String cluster) {
-        int batch = state.standing(cluster).reached();
+        int batch = state.progressOf(cluster).reached();
         boolean passed =
                 group.waves(state.plan()).stream().limit(group.passed()).anyMatch(w -> w.batch() == batch);
-        return passed ? state.progress(cluster).in(batch).withPassed() : CheckProgress.NONE;
+        return passed ? state.checkProgress(cluster).in(batch).withPassed() : CheckProgress.NONE;
     }
 
     /**
@@ -101,9 +101,10 @@ public final class FleetDecision {
             case PAUSE -> state.paused() ? state : state.paused(PauseReason.failure(cluster, group.passed() + 1));
             case ROLLBACK -> state.with(Intent.BACK);
             case CONTINUE -> {
-                long before = state.groups().stream().filter(WaveGroup::left).count();
+                long before =
+                        state.groups().stream().filter(WaveGroup::abandoned).count();
                 boolean tooMany = before >= state.spec().failures().maxFailedClusters();
-                yield group.left() ? state : tooMany ? state.with(Intent.BACK) : state.left(group);
+                yield group.abandoned() ? state : tooMany ? state.with(Intent.BACK) : state.abandon(group);
             }
         };
     }
@@ -116,13 +117,14 @@ public final class FleetDecision {
                 : state.spec().batches().maxParallel();
         List<WaveGroup> active = state.groups().stream()
                 .filter(group -> group.clusters().stream()
-                        .anyMatch(cluster -> !ended(state, group, cluster) && !PodlessClusters.is(state, cluster)))
+                        .anyMatch(
+                                cluster -> !ended(state, group, cluster) && !PodlessClusters.isPodless(state, cluster)))
                 .limit(limit)
                 .toList();
         Iterator<List<Wave>> waves = WaveGroup.waves(active, state.plan()).iterator();
-        active.forEach(group -> group(state, group, waves.next(), goals, actions));
-        if (active.isEmpty() && !PodlessClusters.turn(state, goals, actions)) {
-            boolean partly = state.groups().stream().anyMatch(WaveGroup::left);
+        active.forEach(group -> decideGroup(state, group, waves.next(), goals, actions));
+        if (active.isEmpty() && !PodlessClusters.assignGoals(state, goals, actions)) {
+            boolean partly = state.groups().stream().anyMatch(WaveGroup::abandoned);
             actions.add(new Action.End(partly ? ReleaseResult.Outcome.PARTLY : ReleaseResult.Outcome.RELEASED));
         }
         if (state.intent() == Intent.FORWARD) {
@@ -138,50 +140,51 @@ public final class FleetDecision {
      */
     private static void reserve(FleetState state, Map<String, RolloutGoal> goals) {
         Predicate<RolloutProgress> ending = s -> goals.get(s.cluster()) instanceof RolloutGoal.Promote;
-        boolean ends = state.standings().values().stream().anyMatch(ending.or(s -> s.exposed() && s.unreachable()));
-        boolean held = state.standings().values().stream()
+        boolean ends =
+                state.progressByCluster().values().stream().anyMatch(ending.or(s -> s.exposed() && s.unreachable()));
+        boolean held = state.progressByCluster().values().stream()
                 .anyMatch(s -> s.stage() == Stage.FORWARD && !s.unreachable() && !ending.test(s));
         Optional<String> next = state.groups().stream()
-                .filter(group -> !group.left())
+                .filter(group -> !group.abandoned())
                 .flatMap(group -> group.clusters().stream())
-                .map(state::standing)
+                .map(state::progressOf)
                 .filter(s -> s.stage() == Stage.UNTOUCHED || s.stage() == Stage.RESERVED)
                 .filter(s -> !s.unreachable() && goals.get(s.cluster()) instanceof RolloutGoal.Still)
                 .map(RolloutProgress::cluster)
-                .min(Comparator.comparing(cluster -> PodlessClusters.is(state, cluster)));
+                .min(Comparator.comparing(cluster -> PodlessClusters.isPodless(state, cluster)));
         if (!ends || held || next.isEmpty()) {
             return;
         }
-        state.standings().values().stream()
+        state.progressByCluster().values().stream()
                 .filter(ending)
                 .forEach(s -> goals.put(s.cluster(), new RolloutGoal.Promote(true)));
         goals.put(next.get(), new RolloutGoal.Reserve());
     }
 
     private static boolean ended(FleetState state, WaveGroup group, String cluster) {
-        RolloutProgress standing = state.standing(cluster);
-        return group.left() ? standing.isBack() : standing.stage() == Stage.NEW;
+        RolloutProgress standing = state.progressOf(cluster);
+        return group.abandoned() ? standing.isRolledBack() : standing.stage() == Stage.NEW;
     }
 
-    private static void group(
+    private static void decideGroup(
             FleetState state, WaveGroup group, List<Wave> waves, Map<String, RolloutGoal> goals, List<Action> actions) {
         for (String cluster : group.clusters()) {
-            Stage stage = state.standing(cluster).stage();
-            if (group.left() || stage == Stage.BACK) {
+            Stage stage = state.progressOf(cluster).stage();
+            if (group.abandoned() || stage == Stage.BACK) {
                 goals.put(cluster, new RolloutGoal.Back(false));
             } else if (stage == Stage.NEW) {
                 continue;
             } else if (state.intent() == Intent.PROMOTE || stage == Stage.PROMOTING) {
                 goals.put(cluster, new RolloutGoal.Promote());
-            } else if (!PodlessClusters.is(state, cluster)) {
+            } else if (!PodlessClusters.isPodless(state, cluster)) {
                 clusterGoal(state, group.passed(), waves, cluster, goals, actions);
             }
         }
-        if (!group.left() && state.intent() == Intent.FORWARD && group.passed() < waves.size()) {
+        if (!group.abandoned() && state.intent() == Intent.FORWARD && group.passed() < waves.size()) {
             Wave wave = PodlessClusters.without(state, waves.get(group.passed()));
             boolean reached = !wave.targets().isEmpty()
                     && wave.targets().stream()
-                            .map(t -> state.standing(t.cluster()))
+                            .map(t -> state.progressOf(t.cluster()))
                             .allMatch(s -> s.stage() == Stage.NEW || s.reached() >= wave.batch() && !s.unreachable());
             if (reached) {
                 actions.add(new Action.Check(group, wave));
@@ -209,17 +212,17 @@ public final class FleetDecision {
         }
         Wave last = own.get(own.size() - 1);
         boolean lastPassed = waves.indexOf(last) < passed;
-        CheckProgress progress = state.progress(cluster).in(last.batch());
+        CheckProgress progress = state.checkProgress(cluster).in(last.batch());
         goals.put(
                 cluster,
                 new RolloutGoal.Grow(
                         last.batch(),
                         last.in(cluster).orElseThrow().to(),
-                        state.standing(cluster).beginsIn(last.batch()),
+                        state.progressOf(cluster).startsIn(last.batch()),
                         lastPassed ? progress.withPassed() : progress));
-        boolean isItsLast =
+        boolean isLastWave =
                 waves.stream().filter(w -> w.in(cluster).isPresent()).count() == own.size();
-        if (isItsLast && lastPassed) {
+        if (isLastWave && lastPassed) {
             Action.Soak soak = new Action.Soak(cluster, last.batch());
             if (state.spec().timing().soak().isZero() || state.soaked().contains(soak)) {
                 goals.put(cluster, new RolloutGoal.Promote());
@@ -229,13 +232,13 @@ public final class FleetDecision {
         }
     }
 
-    private static FleetActions back(FleetState state) {
+    private static FleetActions rollBack(FleetState state) {
         Map<String, RolloutGoal> goals = goals(state, new RolloutGoal.Hold());
-        boolean keepsLock = !state.standings().values().stream().allMatch(RolloutProgress::knowsOfReturn);
-        List<String> reversed = new ArrayList<>(state.standings().keySet());
+        boolean keepsLock = !state.progressByCluster().values().stream().allMatch(RolloutProgress::recordsRollback);
+        List<String> reversed = new ArrayList<>(state.progressByCluster().keySet());
         Collections.reverse(reversed);
         for (String cluster : reversed) {
-            RolloutProgress standing = state.standing(cluster);
+            RolloutProgress standing = state.progressOf(cluster);
             if (standing.exposed()) {
                 goals.put(cluster, new RolloutGoal.Back(true, keepsLock));
             } else if (standing.stage() == Stage.NEW) {
@@ -245,10 +248,10 @@ public final class FleetDecision {
             }
         }
         boolean allClaimed =
-                state.standings().values().stream().noneMatch(s -> s.stage() == Stage.NEW && !s.unreachable());
+                state.progressByCluster().values().stream().noneMatch(s -> s.stage() == Stage.NEW && !s.unreachable());
         int active = 0;
         for (String cluster : reversed) {
-            RolloutProgress standing = state.standing(cluster);
+            RolloutProgress standing = state.progressOf(cluster);
             boolean open = standing.stage() == Stage.CLAIMED || standing.stage() == Stage.REGROWN;
             if (allClaimed
                     && open
@@ -261,7 +264,7 @@ public final class FleetDecision {
                                 : new RolloutGoal.Grow(1, standing.desired()));
             }
         }
-        List<Action> actions = state.standings().values().stream().allMatch(RolloutProgress::isBack)
+        List<Action> actions = state.progressByCluster().values().stream().allMatch(RolloutProgress::isRolledBack)
                 ? List.of(new Action.End(ReleaseResult.Outcome.ROLLED_BACK))
                 : List.of();
         return new FleetActions(goals, claimed(state), actions);
@@ -269,15 +272,15 @@ public final class FleetDecision {
 
     private static Set<String> claimed(FleetState state) {
         Set<String> reverts = new TreeSet<>();
-        state.standings().values().stream()
-                .filter(s -> s.isReturning() || state.intent() == Intent.BACK && s.stage() == Stage.NEW)
+        state.progressByCluster().values().stream()
+                .filter(s -> s.isReverting() || state.intent() == Intent.BACK && s.stage() == Stage.NEW)
                 .forEach(s -> reverts.add(s.cluster()));
         return reverts;
     }
 
     private static Map<String, RolloutGoal> goals(FleetState state, RolloutGoal goal) {
         Map<String, RolloutGoal> goals = new LinkedHashMap<>();
-        state.standings().keySet().forEach(cluster -> goals.put(cluster, goal));
+        state.progressByCluster().keySet().forEach(cluster -> goals.put(cluster, goal));
         return goals;
     }
 }

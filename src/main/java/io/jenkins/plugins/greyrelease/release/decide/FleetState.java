@@ -33,27 +33,27 @@ public record FleetState(
         ReleaseSpec spec,
         Intent intent,
         Optional<PauseReason> pause,
-        Map<String, RolloutProgress> standings,
+        Map<String, RolloutProgress> progressByCluster,
         List<WaveGroup> groups,
         Set<Action.Soak> soaked,
         Map<String, CheckProgress> checks) {
 
     public FleetState {
-        standings = Collections.unmodifiableMap(new LinkedHashMap<>(standings));
+        progressByCluster = Collections.unmodifiableMap(new LinkedHashMap<>(progressByCluster));
         groups = List.copyOf(groups);
         soaked = Set.copyOf(soaked);
         checks = Map.copyOf(checks);
     }
 
     /** Returns the progress of the latest check in a cluster. */
-    public CheckProgress progress(String cluster) {
+    public CheckProgress checkProgress(String cluster) {
         return checks.getOrDefault(cluster, CheckProgress.NONE);
     }
 
     public FleetState with(String cluster, CheckProgress progress) {
         Map<String, CheckProgress> changed = new HashMap<>(checks);
         changed.put(cluster, progress);
-        return new FleetState(plan, spec, intent, pause, standings, groups, soaked, changed);
+        return new FleetState(plan, spec, intent, pause, progressByCluster, groups, soaked, changed);
     }
 
     /** The direction of a release. */
@@ -66,28 +66,29 @@ public record FleetState(
         BACK
     }
 
-    public RolloutProgress standing(String cluster) {
-        return standings.get(cluster);
+    public RolloutProgress progressOf(String cluster) {
+        return progressByCluster.get(cluster);
     }
 
-    public FleetState with(RolloutProgress standing) {
-        if (standing.equals(standings.get(standing.cluster()))) {
+    public FleetState with(RolloutProgress progress) {
+        if (progress.equals(progressByCluster.get(progress.cluster()))) {
             return this; // hot path: called for every cluster in each step
         }
-        Map<String, RolloutProgress> changed = new LinkedHashMap<>(standings);
-        changed.put(standing.cluster(), standing);
+        Map<String, RolloutProgress> changed = new LinkedHashMap<>(progressByCluster);
+        changed.put(progress.cluster(), progress);
         return new FleetState(plan, spec, intent, pause, changed, groups, soaked, checks);
     }
 
     /** The same state, but with nothing changed in any cluster. */
     public FleetState untouched() {
         Map<String, RolloutProgress> all = new LinkedHashMap<>();
-        standings.forEach((cluster, standing) -> all.put(cluster, standing.at(RolloutProgress.Stage.UNTOUCHED)));
+        progressByCluster.forEach(
+                (cluster, progress) -> all.put(cluster, progress.at(RolloutProgress.Stage.UNTOUCHED)));
         return new FleetState(plan, spec, intent, pause, all, groups, soaked, checks);
     }
 
     public FleetState with(Intent newIntent) {
-        return new FleetState(plan, spec, newIntent, Optional.empty(), standings, groups, soaked, checks);
+        return new FleetState(plan, spec, newIntent, Optional.empty(), progressByCluster, groups, soaked, checks);
     }
 
     /** Whether the release is paused until a user decides how to continue. */
@@ -95,18 +96,18 @@ public record FleetState(
         return pause.isPresent();
     }
 
-    public FleetState paused(PauseReason why) {
-        return new FleetState(plan, spec, intent, Optional.of(why), standings, groups, soaked, checks);
+    public FleetState paused(PauseReason reason) {
+        return new FleetState(plan, spec, intent, Optional.of(reason), progressByCluster, groups, soaked, checks);
     }
 
     public FleetState resumed() {
-        return new FleetState(plan, spec, intent, Optional.empty(), standings, groups, soaked, checks);
+        return new FleetState(plan, spec, intent, Optional.empty(), progressByCluster, groups, soaked, checks);
     }
 
-    public FleetState soakedNow(Action.Soak soak) {
+    public FleetState withSoaked(Action.Soak soak) {
         Set<Action.Soak> more = new HashSet<>(soaked);
         more.add(soak);
-        return new FleetState(plan, spec, intent, pause, standings, groups, more, checks);
+        return new FleetState(plan, spec, intent, pause, progressByCluster, groups, more, checks);
     }
 
     /** The state after one more wave of this group has passed its check. */
@@ -115,14 +116,14 @@ public record FleetState(
     }
 
     /** Returns the state in which only this group rolls back. */
-    public FleetState left(WaveGroup group) {
-        return replaced(group, group.leave());
+    public FleetState abandon(WaveGroup group) {
+        return replaced(group, group.abandon());
     }
 
     private FleetState replaced(WaveGroup before, WaveGroup after) {
         List<WaveGroup> changed = new ArrayList<>(groups);
         changed.set(changed.indexOf(before), after);
-        return new FleetState(plan, spec, intent, pause, standings, changed, soaked, checks);
+        return new FleetState(plan, spec, intent, pause, progressByCluster, changed, soaked, checks);
     }
 
     public WaveGroup groupOf(String cluster) {
@@ -138,7 +139,7 @@ public record FleetState(
      */
     public FleetState replanned() {
         Map<String, Integer> desired = new LinkedHashMap<>();
-        standings.forEach((cluster, standing) -> desired.put(cluster, standing.desired()));
+        progressByCluster.forEach((cluster, progress) -> desired.put(cluster, progress.desired()));
         List<Wave> done = new ArrayList<>();
         Map<String, Integer> started = new LinkedHashMap<>();
         Iterator<List<Wave>> ofGroups = WaveGroup.waves(groups, plan).iterator();
@@ -149,6 +150,6 @@ public record FleetState(
                     .forEach(target -> started.put(target.cluster(), wave.batch())));
         }
         return new FleetState(
-                plan.resized(desired, done, started), spec, intent, pause, standings, groups, soaked, checks);
+                plan.resized(desired, done, started), spec, intent, pause, progressByCluster, groups, soaked, checks);
     }
 }

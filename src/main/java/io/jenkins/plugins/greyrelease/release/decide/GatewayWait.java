@@ -43,25 +43,25 @@ final class GatewayWait {
      */
     Optional<RolloutAction> next(boolean drains) {
         for (TrafficRoute<?> route : routes) {
-            if (route.unsupported().isPresent() && !view.goingBack()) {
+            if (route.unsupported().isPresent() && !view.rollsBack()) {
                 return Optional.of(new Failed(route.name() + " with the rules for 'match' and 'users': "
                         + route.unsupported().get()));
             }
             Optional<RolloutAction> behind =
-                    unreadable(route).or(() -> unread(route)).or(() -> behind(route));
+                    unreadable(route).or(() -> awaitObservedGeneration(route)).or(() -> awaitLaggingPods(route));
             if (behind.isPresent()) {
                 return behind;
             }
         }
         Duration longest = Stream.concat(
                         routes.stream()
-                                .filter(route -> drains || !follows(route))
+                                .filter(route -> drains || !isApplied(route))
                                 .map(TrafficRoute::followedWithin),
                         switched.stream().map(FollowedWithin::of))
                 .max(Comparator.naturalOrder())
                 .orElse(hasLostItsRoutes() ? FollowedWithin.DEFAULT : Duration.ZERO);
-        Duration left =
-                longest.minus(view.seen().now().minus(view.seen().routes().since()));
+        Duration left = longest.minus(
+                view.snapshot().now().minus(view.snapshot().routes().since()));
         return left.isNegative() || left.isZero()
                 ? Optional.empty()
                 : Optional.of(new Wait(
@@ -70,32 +70,33 @@ final class GatewayWait {
 
     /** A user has deleted the app's last route or rule. Gateways still use it until they have applied that. */
     private boolean hasLostItsRoutes() {
-        return routes.isEmpty() && !view.seen().routes().services().generated().isEmpty();
+        return routes.isEmpty()
+                && !view.snapshot().routes().services().generated().isEmpty();
     }
 
-    private List<String> heard(TrafficRoute<?> route) {
-        return view.seen().routes().heard().getOrDefault(route.name(), List.of());
+    private List<String> reportedEpochs(TrafficRoute<?> route) {
+        return view.snapshot().routes().reportedEpochs().getOrDefault(route.name(), List.of());
     }
 
-    private boolean follows(TrafficRoute<?> route) {
+    private boolean isApplied(TrafficRoute<?> route) {
         Optional<String> epoch = route.probe().map(RouteProbe::epoch);
-        List<String> heard = heard(route);
-        return epoch.isPresent() && !heard.isEmpty() && heard.stream().allMatch(epoch.get()::equals);
+        List<String> epochs = reportedEpochs(route);
+        return epoch.isPresent() && !epochs.isEmpty() && epochs.stream().allMatch(epoch.get()::equals);
     }
 
     /** Waits for gateway pods that are known to use an earlier version of the route. */
-    private Optional<RolloutAction> behind(TrafficRoute<?> route) {
+    private Optional<RolloutAction> awaitLaggingPods(TrafficRoute<?> route) {
         String epoch = route.probe().map(RouteProbe::epoch).orElse("");
-        long late = heard(route).stream()
+        long lagging = reportedEpochs(route).stream()
                 .filter(each -> !each.isEmpty() && !each.equals(epoch))
                 .count();
-        return epoch.isEmpty() || late == 0
+        return epoch.isEmpty() || lagging == 0
                 ? Optional.empty()
                 : Optional.of(waitOrStop(
                         view,
                         "gateway",
-                        late + " of " + heard(route).size() + " gateway pods to follow " + route.name(),
-                        late + " of " + heard(route).size() + " pods of the gateway still send requests as "
+                        lagging + " of " + reportedEpochs(route).size() + " gateway pods to follow " + route.name(),
+                        lagging + " of " + reportedEpochs(route).size() + " pods of the gateway still send requests as "
                                 + route.name() + " said before the release changed it. No pod is removed, because"
                                 + " requests may still go there. See why those pods get no news from their controller;"
                                 + " the release goes on by itself"));
@@ -103,11 +104,11 @@ final class GatewayWait {
 
     private Optional<RolloutAction> unreadable(TrafficRoute<?> route) {
         return route.unreadable()
-                .map(why -> view.untilDeadline().compareTo(Duration.ZERO) > 0
-                        ? new Wait("somebody to correct " + route.name() + ": " + why, view.untilDeadline())
+                .map(reason -> view.untilDeadline().compareTo(Duration.ZERO) > 0
+                        ? new Wait("somebody to correct " + route.name() + ": " + reason, view.untilDeadline())
                         : new Stop(
                                 "route",
-                                why + ". No pod is removed, because requests may still go there. Correct it; the"
+                                reason + ". No pod is removed, because requests may still go there. Correct it; the"
                                         + " release goes on by itself"));
     }
 
@@ -115,16 +116,16 @@ final class GatewayWait {
      * Keeps all pods until every Gateway has observed the changed route, because its proxies still use the previous
      * routing.
      */
-    private Optional<RolloutAction> unread(TrafficRoute<?> route) {
+    private Optional<RolloutAction> awaitObservedGeneration(TrafficRoute<?> route) {
         Set<String> gateways = route.unreadBy();
-        String which = "gateway/" + String.join(", gateway/", gateways);
+        String gatewayNames = "gateway/" + String.join(", gateway/", gateways);
         return gateways.isEmpty()
                 ? Optional.empty()
                 : Optional.of(waitOrStop(
                         view,
                         "gateway",
-                        which + " to read " + route.name(),
-                        which + " has not read " + route.name() + " since the release changed it (its"
+                        gatewayNames + " to read " + route.name(),
+                        gatewayNames + " has not read " + route.name() + " since the release changed it (its"
                                 + " status is of an earlier generation). No pod is removed, because"
                                 + " requests may still go there. See why the controller of the Gateway"
                                 + " does not answer, or take a Gateway that is gone out of the route;"
@@ -142,9 +143,9 @@ final class GatewayWait {
     }
 
     /** Waits until the progress deadline, and then pauses. */
-    static RolloutAction waitOrStop(RolloutView view, String code, String what, String why) {
+    static RolloutAction waitOrStop(RolloutView view, String code, String waitingFor, String reason) {
         return view.untilDeadline().compareTo(Duration.ZERO) > 0
-                ? new Wait(what, view.untilDeadline())
-                : new Stop(code, why);
+                ? new Wait(waitingFor, view.untilDeadline())
+                : new Stop(code, reason);
     }
 }

@@ -29,12 +29,12 @@ public final class LockDecision {
         RolloutView view = pods.view();
         String holder = view.stableLabel(ReleaseLabels.RELEASE);
         if (!holder.isEmpty()) {
-            return taken(view, holder);
+            return whenLockedByOther(view, holder);
         }
-        return pods.withoutLock().orElseGet(() -> free(view));
+        return pods.withoutLock().orElseGet(() -> whenUnlocked(view));
     }
 
-    private static RolloutAction free(RolloutView view) {
+    private static RolloutAction whenUnlocked(RolloutView view) {
         if (view.goal() instanceof RolloutGoal.Hold) {
             return new Wait(Message.of("status.turn", "its turn"), Duration.ZERO);
         }
@@ -56,7 +56,7 @@ public final class LockDecision {
 
     /** Returns the next action if this release has already run in the cluster, and otherwise empty. */
     private static Optional<RolloutAction> ended(RolloutView view) {
-        if (hasWantedTemplate(view)) {
+        if (hasTargetTemplate(view)) {
             return Optional.of(new Reached(
                     End.NEW,
                     view.terms().revert()
@@ -88,15 +88,15 @@ public final class LockDecision {
     }
 
     /** Whether the workload has the release's target template. */
-    public static boolean hasWantedTemplate(RolloutView view) {
+    public static boolean hasTargetTemplate(RolloutView view) {
         return TemplateHash.same(
                 WorkloadFields.template(view.stable()), view.terms().template());
     }
 
     /** Stops if another client changed the template since preflight, because the release would undo that change. */
     private static Optional<RolloutAction> changed(RolloutView view) {
-        String expects = view.terms().expects();
-        if (expects.isEmpty() || expects.equals(TemplateHash.of(WorkloadFields.template(view.stable())))) {
+        String expectedHash = view.terms().expectedHash();
+        if (expectedHash.isEmpty() || expectedHash.equals(TemplateHash.of(WorkloadFields.template(view.stable())))) {
             return Optional.empty();
         }
         String workload = view.kind().named(view.terms().app());
@@ -118,8 +118,8 @@ public final class LockDecision {
                                         + " changed one"));
     }
 
-    private static RolloutAction taken(RolloutView view, String holder) {
-        if (view.goal() instanceof RolloutGoal.Back && !view.canaryLives()) {
+    private static RolloutAction whenLockedByOther(RolloutView view, String holder) {
+        if (view.goal() instanceof RolloutGoal.Back && !view.hasLiveCanary()) {
             return new Reached(End.OLD, view.terms().app() + " was not touched by this release");
         }
         return view.goal() instanceof RolloutGoal.Hold

@@ -22,7 +22,7 @@ final class PauseDecision {
      * Writes the pause label before anything else, even if an edit by another client has stopped the release in this
      * cluster.
      */
-    static Optional<RolloutAction> note(RolloutView view) {
+    static Optional<RolloutAction> writePauseLabel(RolloutView view) {
         if (!(view.goal() instanceof RolloutGoal.Pause pause)
                 || pause.label().equals(view.stableLabel(ReleaseLabels.PAUSED))) {
             return Optional.empty();
@@ -32,7 +32,7 @@ final class PauseDecision {
                 .write("note on " + view.terms().app() + " that release "
                         + view.terms().release() + " is "
                         + PauseReason.read(pause.label())
-                                .map(PauseReason::words)
+                                .map(PauseReason::describe)
                                 .orElse("")));
     }
 
@@ -40,7 +40,7 @@ final class PauseDecision {
         RolloutView view = pods.view();
         return pods.restoreCapacity()
                 .or(() -> storePassedCheck(view, pods.startedBatch()))
-                .orElseGet(() -> still(view));
+                .orElseGet(() -> idle(view));
     }
 
     /** Not needed once the next batch has started, which implies that the check passed. */
@@ -52,7 +52,7 @@ final class PauseDecision {
                 : Optional.empty();
     }
 
-    private static RolloutAction still(RolloutView view) {
+    private static RolloutAction idle(RolloutView view) {
         if (view.goal() instanceof RolloutGoal.Pause) {
             return new Reached(RolloutAction.End.PAUSED, view.terms().app() + " is paused");
         }

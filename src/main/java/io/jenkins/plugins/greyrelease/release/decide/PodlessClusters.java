@@ -21,16 +21,16 @@ final class PodlessClusters {
      * Whether a cluster has no pods and waits for the clusters that do. A cluster that has started its batches
      * continues them.
      */
-    static boolean is(FleetState state, String cluster) {
-        RolloutProgress standing = state.standing(cluster);
-        boolean open = standing.stage() == Stage.UNTOUCHED
-                || standing.stage() == Stage.RESERVED
-                || standing.stage() == Stage.FORWARD;
-        return standing.desired() == 0
-                && standing.entered() == 0
+    static boolean isPodless(FleetState state, String cluster) {
+        RolloutProgress progress = state.progressOf(cluster);
+        boolean open = progress.stage() == Stage.UNTOUCHED
+                || progress.stage() == Stage.RESERVED
+                || progress.stage() == Stage.FORWARD;
+        return progress.desired() == 0
+                && progress.entered() == 0
                 && open
                 && state.intent() == Intent.FORWARD
-                && !state.groupOf(cluster).left();
+                && !state.groupOf(cluster).abandoned();
     }
 
     /** The wave without clusters that have no pods; if no target is left, there is nothing to check. */
@@ -39,7 +39,7 @@ final class PodlessClusters {
                 wave.batch(),
                 wave.batches(),
                 wave.targets().stream()
-                        .filter(target -> !is(state, target.cluster()))
+                        .filter(target -> !isPodless(state, target.cluster()))
                         .toList());
     }
 
@@ -48,22 +48,22 @@ final class PodlessClusters {
      *
      * @return whether there is anything left to do
      */
-    static boolean turn(FleetState state, Map<String, RolloutGoal> goals, List<Action> actions) {
-        List<String> open = state.standings().keySet().stream()
-                .filter(cluster -> is(state, cluster))
+    static boolean assignGoals(FleetState state, Map<String, RolloutGoal> goals, List<Action> actions) {
+        List<String> open = state.progressByCluster().keySet().stream()
+                .filter(cluster -> isPodless(state, cluster))
                 .toList();
         if (open.isEmpty()) {
             return false;
         }
         if (approved(state)) {
-            boolean one = state.plan().request().spread() == Spread.SEQUENCE;
+            boolean sequential = state.plan().request().spread() == Spread.SEQUENCE;
             open.stream()
-                    .limit(one ? state.spec().batches().maxParallel() : open.size())
+                    .limit(sequential ? state.spec().batches().maxParallel() : open.size())
                     .forEach(cluster -> goals.put(
                             cluster, locked(state, cluster) ? new RolloutGoal.Promote() : new RolloutGoal.Reserve()));
             return true;
         }
-        if (state.groups().stream().anyMatch(WaveGroup::left)) {
+        if (state.groups().stream().anyMatch(WaveGroup::abandoned)) {
             // No cluster has kept the new version.
             List<String> locked =
                     open.stream().filter(cluster -> locked(state, cluster)).toList();
@@ -77,12 +77,12 @@ final class PodlessClusters {
     }
 
     private static boolean locked(FleetState state, String cluster) {
-        return state.standing(cluster).stage() == Stage.FORWARD;
+        return state.progressOf(cluster).stage() == Stage.FORWARD;
     }
 
     /** Whether a check has passed, or pods in another cluster already run the version. */
     private static boolean approved(FleetState state) {
-        return state.groups().stream().anyMatch(group -> group.passed() > 0 && !group.left())
-                || state.standings().values().stream().anyMatch(s -> s.stage() == Stage.NEW && s.desired() > 0);
+        return state.groups().stream().anyMatch(group -> group.passed() > 0 && !group.abandoned())
+                || state.progressByCluster().values().stream().anyMatch(s -> s.stage() == Stage.NEW && s.desired() > 0);
     }
 }

@@ -16,19 +16,20 @@ public final class RemainingChecks {
     /**
      * Describes the pending checks, grouping clusters with the same batches: {@code gd9-b, nh-a: batches 1 to 3 of 3}.
      */
-    public static List<String> words(FleetState state) {
+    public static List<String> describe(FleetState state) {
         Map<String, List<String>> clusters = new LinkedHashMap<>();
-        boolean pods = state.standings().keySet().stream().anyMatch(cluster -> !PodlessClusters.is(state, cluster));
+        boolean anyHasPods = state.progressByCluster().keySet().stream()
+                .anyMatch(cluster -> !PodlessClusters.isPodless(state, cluster));
         for (WaveGroup group : state.groups()) {
-            List<Wave> left = left(state, group);
+            List<Wave> remaining = remainingWaves(state, group);
             for (String cluster : group.clusters()) {
-                boolean open =
-                        state.standing(cluster).stage() != Stage.NEW && !(pods && PodlessClusters.is(state, cluster));
-                List<Wave> own = left.stream()
+                boolean open = state.progressOf(cluster).stage() != Stage.NEW
+                        && !(anyHasPods && PodlessClusters.isPodless(state, cluster));
+                List<Wave> own = remaining.stream()
                         .filter(wave -> wave.in(cluster).isPresent())
                         .toList();
                 if (open && !own.isEmpty()) {
-                    clusters.computeIfAbsent(words(own), same -> new ArrayList<>())
+                    clusters.computeIfAbsent(describe(own), same -> new ArrayList<>())
                             .add(cluster);
                 }
             }
@@ -38,7 +39,7 @@ public final class RemainingChecks {
                 .toList();
     }
 
-    private static String words(List<Wave> waves) {
+    private static String describe(List<Wave> waves) {
         Wave first = waves.get(0);
         Wave last = waves.get(waves.size() - 1);
         return waves.size() == 1
@@ -46,8 +47,8 @@ public final class RemainingChecks {
                 : "batches " + first.batch() + " to " + last.batch() + " of " + last.batches();
     }
 
-    private static List<Wave> left(FleetState state, WaveGroup group) {
-        return group.left() || state.intent() != Intent.FORWARD
+    private static List<Wave> remainingWaves(FleetState state, WaveGroup group) {
+        return group.abandoned() || state.intent() != Intent.FORWARD
                 ? List.of()
                 : group.waves(state.plan()).stream().skip(group.passed()).toList();
     }
@@ -55,18 +56,18 @@ public final class RemainingChecks {
     /** Returns the first group with a batch that has started and is not checked yet. */
     public static Optional<WaveGroup> next(FleetState state) {
         return state.groups().stream()
-                .filter(group -> !left(state, group).isEmpty())
+                .filter(group -> !remainingWaves(state, group).isEmpty())
                 .filter(group -> group.clusters().stream()
-                        .map(state::standing)
+                        .map(state::progressOf)
                         .anyMatch(each -> each.stage() == Stage.FORWARD && each.entered() != 0))
                 .findFirst();
     }
 
     /** Describes the group's next batch, such as {@code batch 2 of 3 in gd9-a}. */
     public static String batch(FleetState state, WaveGroup group) {
-        return left(state, group).stream()
+        return remainingWaves(state, group).stream()
                 .findFirst()
-                .map(wave -> words(List.of(wave)) + " in "
+                .map(wave -> describe(List.of(wave)) + " in "
                         + String.join(
                                 ", ",
                                 wave.targets().stream()

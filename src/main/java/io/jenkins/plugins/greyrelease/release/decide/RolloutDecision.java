@@ -30,22 +30,22 @@ public final class RolloutDecision {
         RolloutView view = pods.view();
         RolloutGoal goal = view.goal();
         RolloutTerms terms = view.terms();
-        if (!view.held()) {
+        if (!view.holdsLock()) {
             // A workload that another release has locked is never written.
             return view.stableLabel(ReleaseLabels.RELEASE).isEmpty()
-                    ? answering(view, LockDecision.next(pods))
+                    ? clearHandledCommand(view, LockDecision.next(pods))
                     : LockDecision.next(pods);
         }
         int epoch = Workloads.number(view.stable(), ReleaseLabels.EPOCH, 0);
         if (epoch != terms.epoch()) {
-            return epoch < terms.epoch() ? raise(view) : overtaken(terms, epoch);
+            return epoch < terms.epoch() ? raiseEpoch(view) : takenOver(terms, epoch);
         }
         Optional<RolloutAction> fence = fence(view);
         if (fence.isPresent()) {
             return fence.get();
         }
         if (!(goal instanceof RolloutGoal.Back)
-                && !TemplateHash.is(view.stableLabel(ReleaseLabels.TARGET), terms.template())) {
+                && !TemplateHash.matches(view.stableLabel(ReleaseLabels.TARGET), terms.template())) {
             return new Stop(
                     "other-target",
                     "release " + terms.release() + " of " + terms.app()
@@ -57,10 +57,10 @@ public final class RolloutDecision {
 
     private static RolloutAction work(WorkloadDecision pods) {
         RolloutView view = pods.view();
-        return answering(
+        return clearHandledCommand(
                 view,
-                PauseDecision.note(view)
-                        .or(() -> DrainReservation.stale(view))
+                PauseDecision.writePauseLabel(view)
+                        .or(() -> DrainReservation.removeIfStale(view))
                         .or(pods::externalEdit)
                         .orElseGet(() -> towards(pods)));
     }
@@ -69,12 +69,12 @@ public final class RolloutDecision {
      * Removes the label of an executed command once no other write is pending, when the cluster's other labels show the
      * result. If the process dies earlier, the next process executes the command.
      */
-    private static RolloutAction answering(RolloutView view, RolloutAction move) {
-        String asked = view.stableLabel(ReleaseLabels.ASKED);
-        if (move instanceof RolloutAction.Write
-                || asked.isEmpty()
-                || !asked.equals(view.seen().answered())) {
-            return move;
+    private static RolloutAction clearHandledCommand(RolloutView view, RolloutAction action) {
+        String command = view.stableLabel(ReleaseLabels.ASKED);
+        if (action instanceof RolloutAction.Write
+                || command.isEmpty()
+                || !command.equals(view.snapshot().handledCommand())) {
+            return action;
         }
         return view.edit()
                 .without(ReleaseLabels.ASKED)
@@ -91,7 +91,7 @@ public final class RolloutDecision {
                     .orElse(new RolloutAction.Reached(
                             RolloutAction.End.CLAIMED, view.terms().app() + " is locked, to be rolled back"));
         }
-        if (view.goal() instanceof RolloutGoal.Back || view.goingBack()) {
+        if (view.goal() instanceof RolloutGoal.Back || view.rollsBack()) {
             // A cluster that is rolling back never moves to the new version again.
             return pods.rollBack();
         }
@@ -102,7 +102,7 @@ public final class RolloutDecision {
                 .orElseGet(() -> promoting ? pods.promote() : pods.grow((RolloutGoal.Grow) view.goal()));
     }
 
-    private static RolloutAction raise(RolloutView view) {
+    private static RolloutAction raiseEpoch(RolloutView view) {
         return view.edit()
                 .label(ReleaseLabels.EPOCH, view.terms().epoch())
                 .write("raise the epoch of " + view.terms().app() + " to "
@@ -116,13 +116,13 @@ public final class RolloutDecision {
     private static Optional<RolloutAction> fence(RolloutView view) {
         int epoch = view.terms().epoch();
         return view.canary()
-                .filter(canary -> view.canaryLives() && Workloads.number(canary, ReleaseLabels.EPOCH, epoch) < epoch)
+                .filter(canary -> view.hasLiveCanary() && Workloads.number(canary, ReleaseLabels.EPOCH, epoch) < epoch)
                 .map(canary -> new WorkloadEdit(view.kind(), canary)
                         .label(ReleaseLabels.EPOCH, epoch)
                         .write("raise the epoch of canary " + view.terms().canaryName() + " to " + epoch));
     }
 
-    private static RolloutAction overtaken(RolloutTerms terms, int epoch) {
+    private static RolloutAction takenOver(RolloutTerms terms, int epoch) {
         return new Stop(
                 Stop.TAKEN_OVER,
                 "another process drives release " + terms.release() + " of " + terms.app() + " (epoch " + epoch
@@ -130,12 +130,12 @@ public final class RolloutDecision {
     }
 
     /** The next action in a cluster in which the app's workload was deleted. */
-    public static RolloutAction gone(Kind<?> kind, AppSnapshot seen, RolloutGoal goal, RolloutTerms terms) {
+    public static RolloutAction gone(Kind<?> kind, AppSnapshot snapshot, RolloutGoal goal, RolloutTerms terms) {
         if (goal instanceof RolloutGoal.Still) {
             return new Wait(kind.named(terms.app()) + ", which is not there", Duration.ZERO);
         }
         String canary =
-                seen.canary().isEmpty() ? "" : " Canary " + terms.canaryName() + " is still there and left alone.";
+                snapshot.canary().isEmpty() ? "" : " Canary " + terms.canaryName() + " is still there and left alone.";
         return new Stop(
                 "stable-gone",
                 kind.named(terms.app()) + " was deleted during release " + terms.release() + "." + canary

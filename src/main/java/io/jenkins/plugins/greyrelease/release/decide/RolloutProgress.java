@@ -13,7 +13,13 @@ import java.util.Set;
  * @param entered the wave in which the canary first got pods; 0 if none yet, -1 if that was before this process
  */
 public record RolloutProgress(
-        String cluster, Stage stage, int desired, int reached, boolean unreachable, boolean told, int entered) {
+        String cluster,
+        Stage stage,
+        int desired,
+        int reached,
+        boolean unreachable,
+        boolean rollbackLabelled,
+        int entered) {
 
     private static final Set<Stage> RETURNING = EnumSet.of(Stage.CLAIMED, Stage.REGROWN, Stage.RETURNED);
 
@@ -53,7 +59,7 @@ public record RolloutProgress(
 
     /** A cluster that could not be read. The release may have changed it. */
     public static RolloutProgress unreachable(String cluster) {
-        return untouched(cluster, 0).at(Stage.FORWARD).answering(false);
+        return untouched(cluster, 0).at(Stage.FORWARD).withReachable(false);
     }
 
     /**
@@ -71,12 +77,12 @@ public record RolloutProgress(
     }
 
     /** Whether the rollback has nothing left to do in this cluster. */
-    boolean isBack() {
+    boolean isRolledBack() {
         return stage == Stage.UNTOUCHED || stage == Stage.OLD;
     }
 
     /** Whether the cluster had finished on the new version and is rolling back. */
-    boolean isReturning() {
+    boolean isReverting() {
         return RETURNING.contains(stage);
     }
 
@@ -84,8 +90,8 @@ public record RolloutProgress(
      * Whether a process that can read only this cluster would detect the rollback of the whole release, or would have
      * nothing to do.
      */
-    boolean knowsOfReturn() {
-        return isBack() || isReturning() || stage == Stage.BACK && told;
+    boolean recordsRollback() {
+        return isRolledBack() || isReverting() || stage == Stage.BACK && rollbackLabelled;
     }
 
     /**
@@ -99,9 +105,9 @@ public record RolloutProgress(
         } else if (goal instanceof RolloutGoal.Pause) {
             return at(stage == Stage.UNTOUCHED ? Stage.FORWARD : stage);
         } else if (goal instanceof RolloutGoal.Grow grow) {
-            boolean begins = !reverts && (stage == Stage.UNTOUCHED || stage == Stage.RESERVED);
-            return entered(grow.batch()).at(begins ? Stage.FORWARD : stage);
-        } else if (goal instanceof RolloutGoal.Promote && !isReturning()) {
+            boolean starts = !reverts && (stage == Stage.UNTOUCHED || stage == Stage.RESERVED);
+            return entered(grow.batch()).at(starts ? Stage.FORWARD : stage);
+        } else if (goal instanceof RolloutGoal.Promote && !isReverting()) {
             // A cluster without pods still goes through its batches if it gets pods before it is promoted.
             boolean podless = desired == 0 && entered == 0 && stage != Stage.PROMOTING;
             return at(podless ? Stage.FORWARD : Stage.PROMOTING);
@@ -109,45 +115,47 @@ public record RolloutProgress(
         return goal instanceof RolloutGoal.Back ? at(Stage.BACK) : this;
     }
 
-    public RolloutProgress toldToReturn() {
+    public RolloutProgress withRollbackLabelled() {
         return new RolloutProgress(cluster, stage, desired, reached, unreachable, true, entered);
     }
 
     /** Records the first wave in which the canary grows. Later waves are ignored. */
     RolloutProgress entered(int wave) {
-        return beginsIn(wave) ? new RolloutProgress(cluster, stage, desired, reached, unreachable, told, wave) : this;
+        return startsIn(wave)
+                ? new RolloutProgress(cluster, stage, desired, reached, unreachable, rollbackLabelled, wave)
+                : this;
     }
 
     /**
      * Whether the canary gets its first pods in this wave. A cluster that a new plan adds to a wave during its check
      * may still have none when the next wave starts.
      */
-    boolean beginsIn(int wave) {
+    boolean startsIn(int wave) {
         return entered == 0 || entered == wave || entered > 0 && reached == 0;
     }
 
     public RolloutProgress at(Stage newStage) {
-        return new RolloutProgress(cluster, newStage, desired, reached, unreachable, told, entered);
+        return new RolloutProgress(cluster, newStage, desired, reached, unreachable, rollbackLabelled, entered);
     }
 
     public RolloutProgress reached(int batch) {
-        return new RolloutProgress(cluster, stage, desired, batch, unreachable, told, entered);
+        return new RolloutProgress(cluster, stage, desired, batch, unreachable, rollbackLabelled, entered);
     }
 
-    public RolloutProgress wants(int pods) {
-        return new RolloutProgress(cluster, stage, pods, reached, unreachable, told, entered);
+    public RolloutProgress withDesired(int pods) {
+        return new RolloutProgress(cluster, stage, pods, reached, unreachable, rollbackLabelled, entered);
     }
 
     /**
-     * Like {@link #wants}, for use before the new version has any pod. If the desired count is 0, no batch counts as
-     * started.
+     * Like {@link #withDesired}, for use before the new version has any pod. If the desired count is 0, no batch counts
+     * as started.
      */
-    public RolloutProgress wantsFirst(int pods) {
+    public RolloutProgress withInitialDesired(int pods) {
         boolean none = pods == 0 && reached == 0;
-        return new RolloutProgress(cluster, stage, pods, reached, unreachable, told, none ? 0 : entered);
+        return new RolloutProgress(cluster, stage, pods, reached, unreachable, rollbackLabelled, none ? 0 : entered);
     }
 
-    public RolloutProgress answering(boolean answers) {
-        return new RolloutProgress(cluster, stage, desired, reached, !answers, told, entered);
+    public RolloutProgress withReachable(boolean reachable) {
+        return new RolloutProgress(cluster, stage, desired, reached, !reachable, rollbackLabelled, entered);
     }
 }

@@ -40,7 +40,7 @@ final class ServiceDecision {
 
     ServiceDecision(RolloutView view, VersionNames names) {
         this.view = view;
-        this.seen = view.seen().routes();
+        this.seen = view.snapshot().routes();
         this.services = seen.services();
         this.names = names;
     }
@@ -69,8 +69,8 @@ final class ServiceDecision {
                 view.terms().traffic().routes());
         Optional<Service> existing = services.generated(own, track);
         if (existing.isEmpty()) {
-            String why = "create service/" + name + " over the pods of the " + version(track) + " version";
-            return Optional.of(new RolloutAction.Create<>(Kind.SERVICE, wanted, why, false));
+            String reason = "create service/" + name + " over the pods of the " + version(track) + " version";
+            return Optional.of(new RolloutAction.Create<>(Kind.SERVICE, wanted, reason, false));
         }
         return VersionServices.updated(existing.get(), wanted)
                 .map(updated -> update(
@@ -90,14 +90,14 @@ final class ServiceDecision {
             Policy wanted = policy.copy(own, generated);
             Optional<Policy> existing =
                     seen.copies().stream().filter(wanted::isSame).findFirst();
-            String why = "copy " + policy.name() + " for " + service;
+            String reason = "copy " + policy.name() + " for " + service;
             if (existing.isEmpty()) {
-                return Optional.of(new RolloutAction.Create<>(wanted.kind(), wanted.object(), why, false));
+                return Optional.of(new RolloutAction.Create<>(wanted.kind(), wanted.object(), reason, false));
             }
             Optional<GenericKubernetesResource> updated = existing.get().updated(wanted);
             if (updated.isPresent()) {
                 return Optional.of(new RolloutAction.Update<>(
-                        wanted.kind(), existing.get().object(), updated.get(), why + " again", false));
+                        wanted.kind(), existing.get().object(), updated.get(), reason + " again", false));
             }
             obsolete.remove(existing.get());
         }
@@ -115,7 +115,7 @@ final class ServiceDecision {
     }
 
     private RevisionPods pods(Track track) {
-        return track == Track.CANARY ? view.fresh() : view.old();
+        return track == Track.CANARY ? view.newPods() : view.oldPods();
     }
 
     private String version(Track track) {
@@ -168,7 +168,7 @@ final class ServiceDecision {
 
     static RolloutAction unpin(Service service) {
         String name = Kind.SERVICE.named(service.getMetadata().getName());
-        return update(service, ServicePins.released(service), "let " + name + " select the pods of all versions", true);
+        return update(service, ServicePins.unpinned(service), "let " + name + " select the pods of all versions", true);
     }
 
     /**
@@ -184,19 +184,19 @@ final class ServiceDecision {
                         .map(service -> delete(Kind.SERVICE, service, "no route points to it")));
     }
 
-    private static RolloutAction update(Service seen, Service wanted, String why, boolean last) {
+    private static RolloutAction update(Service seen, Service wanted, String reason, boolean last) {
         return new RolloutAction.Update<>(
-                Kind.SERVICE, seen, wanted, Message.plain(why), false, ReleaseEvent.Kind.WROTE, last);
+                Kind.SERVICE, seen, wanted, Message.plain(reason), false, ReleaseEvent.Kind.WROTE, last);
     }
 
-    private static <T extends HasMetadata> RolloutAction delete(Kind<T> kind, T object, String why) {
+    private static <T extends HasMetadata> RolloutAction delete(Kind<T> kind, T object, String reason) {
         ObjectMeta metadata = object.getMetadata();
         return new RolloutAction.Delete<>(
                 kind,
                 metadata.getNamespace(),
                 metadata.getName(),
                 DeleteOptions.of(Propagation.BACKGROUND, metadata.getUid()),
-                "delete " + kind.named(metadata.getName()) + ": " + why,
+                "delete " + kind.named(metadata.getName()) + ": " + reason,
                 false);
     }
 }

@@ -43,7 +43,7 @@ import java.util.stream.Stream;
  */
 final class TrafficDecision {
     private final RolloutView view;
-    private final AppRoutes seen;
+    private final AppRoutes appRoutes;
     private final TrafficPolicy policy;
     private final VersionNames names;
     private final TrafficShares shares;
@@ -58,22 +58,22 @@ final class TrafficDecision {
 
     private TrafficDecision(RolloutView view, RolloutAction decided) {
         this.view = view;
-        this.seen = view.seen().routes();
+        this.appRoutes = view.snapshot().routes();
         this.policy = view.terms().traffic();
-        this.names = seen.names();
+        this.names = appRoutes.names();
         this.shares = new TrafficShares(view, view.requestedAfter(decided));
         this.services = new ServiceDecision(view, names);
-        List<TrafficRoute<?>> all = seen.read(names);
+        List<TrafficRoute<?>> all = appRoutes.read(names);
         this.routes = all.stream()
                 .filter(route -> policy.sets(route.name()) && route.leadsToApp())
                 .toList();
-        this.conflicts = new RouteConflicts(all, routes, seen.objects().policies());
-        this.switched = policy.switches() ? seen.switchable(!routes.isEmpty()) : pinned();
+        this.conflicts = new RouteConflicts(all, routes, appRoutes.objects().policies());
+        this.switched = policy.switches() ? appRoutes.switchable(!routes.isEmpty()) : pinned();
     }
 
     /** Returns the action that must precede {@code decided}, or {@code decided} itself. */
     static RolloutAction next(RolloutView view, RolloutAction decided) {
-        boolean hasStarted = !view.seen().routes().services().generated().isEmpty();
+        boolean hasStarted = !view.snapshot().routes().services().generated().isEmpty();
         return hasStarted || view.terms().traffic().setsRoutes()
                 ? new TrafficDecision(view, decided).before(decided).orElse(decided)
                 : decided;
@@ -84,17 +84,17 @@ final class TrafficDecision {
         if (unlocks(decided) || view.step() == FinishStep.ROLL) {
             return restore();
         }
-        Optional<RolloutAction> urgent = awayFromNothing().or(this::repair);
+        Optional<RolloutAction> urgent = avoidUnavailableVersion().or(this::repair);
         if (urgent.isPresent()) {
             return urgent;
         }
         if (shares.after().canary() > 0 && view.requested().canary() == 0) {
             return sharedSincePreflight().or(() -> advance(0));
         }
-        if (view.goingBack()) {
+        if (view.rollsBack()) {
             boolean waits = !(decided instanceof RolloutAction.Write);
             // Gateways may still use the generated Services for a while after a user has restored the routes
-            boolean mayBeInUse = !seen.services().generated().isEmpty();
+            boolean mayBeInUse = !appRoutes.services().generated().isEmpty();
             return shares.removesPods() && mayBeInUse
                             || waits && currentShares().findAny().isPresent()
                     ? withdraw(shares.backward(), "").or(this::awaitGateways)
@@ -118,8 +118,9 @@ final class TrafficDecision {
      * would leave that Service alone, and the new version would get more requests than the weights allow.
      */
     private Optional<RolloutAction> sharedSincePreflight() {
-        return seen.services().generated().isEmpty() && !view.terms().revert()
-                ? new SharedServices(seen).problems(policy).stream().findFirst().map(this::awaitUser)
+        return appRoutes.services().generated().isEmpty() && !view.terms().revert()
+                ? new SharedServices(appRoutes)
+                        .problems(policy).stream().findFirst().map(this::awaitUser)
                 : Optional.empty();
     }
 
@@ -132,7 +133,7 @@ final class TrafficDecision {
     }
 
     private List<Service> pinned() {
-        return seen.services().own().stream()
+        return appRoutes.services().own().stream()
                 .filter(own -> ServicePins.hash(own).isPresent())
                 .toList();
     }
@@ -155,9 +156,9 @@ final class TrafficDecision {
     /**
      * Moves all requests away from a version that has no serving pod, including those routed by tester and user rules.
      */
-    private Optional<RolloutAction> awayFromNothing() {
-        boolean hasOld = view.old().available() > 0;
-        boolean hasNew = view.fresh().available() > 0;
+    private Optional<RolloutAction> avoidUnavailableVersion() {
+        boolean hasOld = view.oldPods().available() > 0;
+        boolean hasNew = view.newPods().available() > 0;
         return hasOld == hasNew
                 ? Optional.empty()
                 : withdraw(
@@ -179,15 +180,15 @@ final class TrafficDecision {
      * that the API server has rejected is skipped, so that it cannot block a rollback.
      */
     private Optional<RolloutAction> repair() {
-        if (!view.seen().refused().isEmpty()) {
+        if (!view.snapshot().rejected().isEmpty()) {
             return Optional.empty();
         }
-        List<Service> own = seen.services().own();
+        List<Service> own = appRoutes.services().own();
         return first(conflicts.all(), this::releaseOthers)
                 .or(() -> first(
-                        seen.services().pinned(),
+                        appRoutes.services().pinned(),
                         each -> own.contains(each) ? Optional.empty() : Optional.of(ServiceDecision.unpin(each))))
-                .or(() -> services.generate(seen.inUse(divided(), pinned())))
+                .or(() -> services.generate(appRoutes.inUse(divided(), pinned())))
                 .or(() -> first(
                         pinned(), each -> services.pinnedTo(each).flatMap(track -> services.pin(each, track, ""))))
                 .or(() -> first(divided(), this::refreshAddedRules))
@@ -201,7 +202,7 @@ final class TrafficDecision {
         }
         return route.leadsToApp()
                 ? divide(route, Division.of(route.share().orElse(0)), "")
-                : first(seen.readAll(), each -> each.name().equals(route.name()) ? join(each) : Optional.empty());
+                : first(appRoutes.readAll(), each -> each.name().equals(route.name()) ? join(each) : Optional.empty());
     }
 
     private Optional<RolloutAction> refreshAddedRules(TrafficRoute<?> route) {
@@ -226,7 +227,7 @@ final class TrafficDecision {
                         || conflicts.of(route, division).isEmpty())
                 .toList();
         return first(reverts ? List.of() : routes, (TrafficRoute<?> route) -> conflict(route, division))
-                .or(() -> services.generate(seen.inUse(dividing, switched)))
+                .or(() -> services.generate(appRoutes.inUse(dividing, switched)))
                 .or(() -> first(dividing, route -> divide(route, division, "")
                         .map(write -> awaitServices(route, division).orElse(write))))
                 .or(() -> first(switched, own -> services.pin(own, track(share), "")))
@@ -239,7 +240,7 @@ final class TrafficDecision {
 
     /** Waits until the generated Services of a route can serve the requests that a write would send to them. */
     private Optional<RolloutAction> awaitServices(TrafficRoute<?> route, Division division) {
-        List<Service> own = seen.routedBy(List.of(route));
+        List<Service> own = appRoutes.routedBy(List.of(route));
         Optional<String> empty = Stream.of(Track.values())
                 .filter(division::sendsTo)
                 .flatMap(track -> services.withoutEndpoints(own, track).stream())
@@ -248,8 +249,8 @@ final class TrafficDecision {
             return Optional.of(GatewayWait.endpoints(view, empty.get()));
         }
         // Gateways read routes and policies through separate watches, and Istio returns 503 for an unknown subset.
-        Duration left = route.followedWithin().minus(view.seen().now().minus(seen.copiedAt()));
-        return own.stream().anyMatch(each -> !seen.policies(each).isEmpty()) && left.compareTo(Duration.ZERO) > 0
+        Duration left = route.followedWithin().minus(view.snapshot().now().minus(appRoutes.copiedAt()));
+        return own.stream().anyMatch(each -> !appRoutes.policies(each).isEmpty()) && left.compareTo(Duration.ZERO) > 0
                 ? Optional.of(new Wait("the gateways to apply the copied policies", left))
                 : Optional.empty();
     }
@@ -271,8 +272,8 @@ final class TrafficDecision {
 
     /** Points the routes to the app's own Services again and deletes what the release generated. */
     private Optional<RolloutAction> restore() {
-        return first(seen.readAll(), TrafficDecision::join)
-                .or(() -> seen.services().pinned().stream().findFirst().map(ServiceDecision::unpin))
+        return first(appRoutes.readAll(), TrafficDecision::join)
+                .or(() -> appRoutes.services().pinned().stream().findFirst().map(ServiceDecision::unpin))
                 .or(() ->
                         services.deleteGenerated().map(delete -> awaitGateways().orElse(delete)));
     }
@@ -290,9 +291,9 @@ final class TrafficDecision {
     }
 
     private static <T extends HasMetadata> RolloutAction write(
-            TrafficRoute<T> route, T wanted, String why, boolean last) {
+            TrafficRoute<T> route, T wanted, String reason, boolean last) {
         return new RolloutAction.Update<>(
-                route.kind(), route.object(), wanted, Message.plain(why), false, ReleaseEvent.Kind.WROTE, last);
+                route.kind(), route.object(), wanted, Message.plain(reason), false, ReleaseEvent.Kind.WROTE, last);
     }
 
     private static <T> Optional<RolloutAction> first(List<T> all, Function<T, Optional<RolloutAction>> action) {

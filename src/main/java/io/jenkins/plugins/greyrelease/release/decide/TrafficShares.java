@@ -25,10 +25,10 @@ record TrafficShares(RolloutView view, RolloutView.RequestedPods after) {
         boolean needsStable = share < TrafficPolicy.ALL
                 || full.keepsUsersOnStable()
                         && view.goal() instanceof RolloutGoal.Grow
-                        && view.old().available() > 0;
-        return view.fresh().available() > 0
+                        && view.oldPods().available() > 0;
+        return view.newPods().available() > 0
                         && needsStable
-                        && !view.goingBack()
+                        && !view.rollsBack()
                         && !view.terms().revert()
                 ? full
                 : Division.of(share);
@@ -41,7 +41,7 @@ record TrafficShares(RolloutView view, RolloutView.RequestedPods after) {
         if (!(view.goal() instanceof RolloutGoal.Grow grow)) {
             return Integer.MAX_VALUE;
         }
-        return view.fresh().available() >= grow.canary() ? grow.batch() : grow.batch() - 1;
+        return view.newPods().available() >= grow.canary() ? grow.batch() : grow.batch() - 1;
     }
 
     /**
@@ -51,20 +51,20 @@ record TrafficShares(RolloutView view, RolloutView.RequestedPods after) {
      * @param isSwitched whether the new version already gets all requests
      */
     int forward(boolean isSwitched) {
-        int fresh = view.fresh().available();
-        int old = Math.min(view.old().available(), after.stable());
-        int pods = fresh + old == 0 ? 0 : Math.round((float) TrafficPolicy.ALL * fresh / (fresh + old));
+        int newPods = view.newPods().available();
+        int oldPods = Math.min(view.oldPods().available(), after.stable());
+        int pods = newPods + oldPods == 0 ? 0 : Math.round((float) TrafficPolicy.ALL * newPods / (newPods + oldPods));
         List<Integer> weights = view.terms().traffic().weights();
-        if (view.goal() instanceof RolloutGoal.Promote && fresh >= view.desired()) {
+        if (view.goal() instanceof RolloutGoal.Promote && newPods >= view.desired()) {
             return TrafficPolicy.ALL;
         }
-        if (view.terms().traffic().switches() && old > 0 && fresh > 0) {
+        if (view.terms().traffic().switches() && oldPods > 0 && newPods > 0) {
             // Earlier versions did not store that the check had passed, so keep their switch while the check is
             // repeated.
             boolean passed = view.goal() instanceof RolloutGoal.Grow grow && grow.passed();
             return passed || isSwitched ? TrafficPolicy.ALL : 0;
         }
-        if (fresh == 0 || old == 0 || !(view.goal() instanceof RolloutGoal.Grow grow)) {
+        if (newPods == 0 || oldPods == 0 || !(view.goal() instanceof RolloutGoal.Grow grow)) {
             return pods;
         }
         if (grow.check().share().isPresent()) {
@@ -73,9 +73,9 @@ record TrafficShares(RolloutView view, RolloutView.RequestedPods after) {
         if (weights.isEmpty()) {
             return pods;
         }
-        int least = grow.batch() < 2 ? 0 : weights.get(Math.min(grow.batch() - 1, weights.size()) - 1);
-        int most = weights.get(Math.min(grow.batch(), weights.size()) - 1);
-        return fresh >= grow.canary() ? most : Math.max(least, Math.min(pods, most));
+        int minShare = grow.batch() < 2 ? 0 : weights.get(Math.min(grow.batch() - 1, weights.size()) - 1);
+        int maxShare = weights.get(Math.min(grow.batch(), weights.size()) - 1);
+        return newPods >= grow.canary() ? maxShare : Math.max(minShare, Math.min(pods, maxShare));
     }
 
     /**
@@ -85,10 +85,10 @@ record TrafficShares(RolloutView view, RolloutView.RequestedPods after) {
      * new version. With 8 or more old pods, the new version gets none.
      */
     int backward() {
-        int old = Math.min(view.old().available(), after.stable());
-        int fresh = Math.min(view.fresh().available(), after.canary());
-        return fresh == 0 || view.desired() == 0
+        int oldPods = Math.min(view.oldPods().available(), after.stable());
+        int newPods = Math.min(view.newPods().available(), after.canary());
+        return newPods == 0 || view.desired() == 0
                 ? 0
-                : Math.max(0, TrafficPolicy.ALL - TrafficPolicy.ALL * 5 / 4 * old / view.desired());
+                : Math.max(0, TrafficPolicy.ALL - TrafficPolicy.ALL * 5 / 4 * oldPods / view.desired());
     }
 }

@@ -16,7 +16,7 @@ import java.util.Map;
  * @param passed how many waves have passed their check
  * @param left whether only this group rolls back, because of {@code onFailure: continue}
  */
-public record WaveGroup(List<String> clusters, int passed, boolean left) {
+public record WaveGroup(List<String> clusters, int passed, boolean abandoned) {
     public WaveGroup {
         clusters = List.copyOf(clusters);
     }
@@ -67,10 +67,10 @@ public record WaveGroup(List<String> clusters, int passed, boolean left) {
     }
 
     WaveGroup passed(int waves) {
-        return new WaveGroup(clusters, waves, left);
+        return new WaveGroup(clusters, waves, abandoned);
     }
 
-    WaveGroup leave() {
+    WaveGroup abandon() {
         return new WaveGroup(clusters, passed, true);
     }
 }

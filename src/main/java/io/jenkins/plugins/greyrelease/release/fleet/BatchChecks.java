@@ -47,40 +47,40 @@ final class BatchChecks {
      *
      * @return whether the check has started and has no verdict yet
      */
-    boolean begin(Action.Check check, Supplier<BatchReport> report, Consumer<Verdict> answer) {
+    boolean start(Action.Check check, Supplier<BatchReport> report, Consumer<Verdict> onVerdict) {
         if (running != null) {
             return false;
         }
         CompletableFuture<Verdict> verdict;
         try {
             verdict = skipped.is(check.group())
-                    ? CompletableFuture.completedFuture(leftOut())
+                    ? CompletableFuture.completedFuture(skippedVerdict())
                     : hooks.check(report.get());
         } catch (RuntimeException e) {
             verdict = CompletableFuture.failedFuture(e);
         }
         running = new Running(check, verdict);
-        boolean waits = !verdict.isDone();
+        boolean pending = !verdict.isDone();
         verdict.whenComplete((given, failure) -> serial.execute(() -> {
             running = null;
             if (failure == null) {
-                answer.accept(given);
+                onVerdict.accept(given);
             } else if (skipped.is(check.group())) {
-                answer.accept(leftOut());
+                onVerdict.accept(skippedVerdict());
             } else {
-                answer.accept(new Verdict.Rejected(
+                onVerdict.accept(new Verdict.Rejected(
                         KubeCalls.cause("", "check", failure).getMessage()));
             }
         }));
-        return waits;
+        return pending;
     }
 
-    private Verdict leftOut() {
+    private Verdict skippedVerdict() {
         return new Verdict.Unchecked(skipped.by() + " asked for the next batch");
     }
 
     /** Skips the next check of this group, and cancels it if it is already running. */
-    void leaveOut(WaveGroup group, String by) {
+    void skip(WaveGroup group, String by) {
         skipped = new Skipped(group.clusters(), group.passed(), by);
         if (running != null && skipped.is(running.check().group())) {
             running.verdict().cancel(false);

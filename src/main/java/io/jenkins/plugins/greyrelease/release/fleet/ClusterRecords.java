@@ -29,49 +29,49 @@ import java.util.stream.Collectors;
 final class ClusterRecords {
     private final String release;
     private final EventPublisher publisher;
-    private final List<ExcludedCluster> leftOut;
-    private final List<RolloutContext> places;
+    private final List<ExcludedCluster> excluded;
+    private final List<RolloutContext> contexts;
     private final Executor serial;
     private final String namespace;
     private final String app;
-    private final BiFunction<RolloutContext, Map<String, String>, ReleaseRecord> made;
+    private final BiFunction<RolloutContext, Map<String, String>, ReleaseRecord> recordFactory;
     private final Map<String, ReleaseRecord> records = new LinkedHashMap<>();
 
     ClusterRecords(ReleaseStart.Result.Open open, RunningRelease.Parts parts) {
         release = open.release();
         publisher = parts.publisher();
-        leftOut = open.leftOut();
-        places = open.places().values().stream()
-                .filter(place -> !place.isSilent())
+        excluded = open.excluded();
+        contexts = open.contexts().values().stream()
+                .filter(context -> !context.isUnreachable())
                 .toList();
         serial = parts.serial();
         ReleaseSpec spec = open.state().spec();
         namespace = spec.namespace();
         app = spec.app();
-        Map<String, String> beside = beside(open, parts);
+        Map<String, String> extraData = extraData(open, parts);
         ReleaseRecord.Pace pace = new ReleaseRecord.Pace(
-                parts.engine().scheduler(), parts.engine().ids(), parts.serial());
-        made = (place, kept) -> new ReleaseRecord(
+                parts.process().scheduler(), parts.process().ids(), parts.serial());
+        recordFactory = (place, kept) -> new ReleaseRecord(
                 place.cluster(), spec, kept, pace, text -> publisher.say(Kind.WARNING, place.name(), 0, text));
-        open.places().forEach((name, place) -> {
-            ReleaseRecord record = made.apply(place, beside);
-            record.leftOut(open.leftOut());
+        open.contexts().forEach((name, place) -> {
+            ReleaseRecord record = recordFactory.apply(place, extraData);
+            record.setExcluded(open.excluded());
             records.put(name, record);
         });
     }
 
     /** Writes the excluded clusters, if any, to the record of every reachable cluster. */
-    void tellOfThoseLeftOut() {
-        if (leftOut.isEmpty()) {
+    void reportExcludedClusters() {
+        if (excluded.isEmpty()) {
             return;
         }
-        places.forEach(place -> begin(place.name()));
-        places.forEach(place -> open(place.name()));
-        publisher.say(
+        contexts.forEach(context -> start(context.name()));
+        contexts.forEach(place -> open(place.name()));
+        publisher.publish(
                 Kind.WARNING,
                 "it goes on without "
-                        + leftOut.stream()
-                                .map(each -> each.cluster() + " (" + each.why() + ")")
+                        + excluded.stream()
+                                .map(each -> each.cluster() + " (" + each.reason() + ")")
                                 .collect(Collectors.joining(", "))
                         + ". The next release of the app rolls back what is left there, and brings the new version");
     }
@@ -80,13 +80,13 @@ final class ClusterRecords {
      * Returns the data that the record stores besides its lines. The origin is included only if this process starts the
      * release.
      */
-    private static Map<String, String> beside(ReleaseStart.Result.Open open, RunningRelease.Parts parts) {
+    private static Map<String, String> extraData(ReleaseStart.Result.Open open, RunningRelease.Parts parts) {
         Map<String, String> all = new TreeMap<>();
         ReleaseSpecJson.of(open.state().spec(), open.plan())
                 .ifPresent(request -> all.put(ReleaseRecord.REQUEST, request));
         if (!open.attached()) {
             ReleaseOrigin origin = new ReleaseOrigin(
-                    parts.hooks().by(), parts.engine().scheduler().now());
+                    parts.hooks().by(), parts.process().scheduler().now());
             all.put(ReleaseOrigin.KEY, origin.write(open.release()));
         }
         return all;
@@ -98,13 +98,13 @@ final class ClusterRecords {
     }
 
     /** Called when the release starts or resumes in this cluster. */
-    void begin(String cluster) {
-        publisher.begin(release, cluster, records.get(cluster));
+    void start(String cluster) {
+        publisher.addRecord(release, cluster, records.get(cluster));
     }
 
     /** Checks whether another release has started without this cluster while it was down. */
-    void whoeverWentOnWithout(String cluster, Consumer<String> found) {
-        places.stream().filter(place -> !place.name().equals(cluster)).forEach(place -> ExcludedCluster.in(
+    void findReleaseExcluding(String cluster, Consumer<String> found) {
+        contexts.stream().filter(context -> !context.name().equals(cluster)).forEach(place -> ExcludedCluster.in(
                         place.cluster(), namespace, app)
                 .thenAccept(notes -> serial.execute(() -> {
                     if (notes.stream().anyMatch(note -> note.is(cluster, release))) {
@@ -121,20 +121,20 @@ final class ClusterRecords {
      */
     void end(FleetState state) {
         if (state.intent() == Intent.BACK) {
-            places.stream()
-                    .filter(place -> state.standing(place.name()).stage() == Stage.UNTOUCHED)
-                    .filter(place -> !state.standing(place.name()).unreachable())
+            contexts.stream()
+                    .filter(context -> state.progressOf(context.name()).stage() == Stage.UNTOUCHED)
+                    .filter(place -> !state.progressOf(place.name()).unreachable())
                     .forEach(place -> {
                         // Another release may have started in this cluster, so keep its specification.
-                        ReleaseRecord record = made.apply(place, Map.of());
+                        ReleaseRecord record = recordFactory.apply(place, Map.of());
                         record.open();
-                        publisher.begin(release, place.name(), record);
+                        publisher.addRecord(release, place.name(), record);
                     });
         }
-        var ended = state.standings().values().stream()
+        var ended = state.progressByCluster().values().stream()
                 .filter(each -> each.stage() == Stage.NEW || each.stage() == Stage.OLD)
                 .map(RolloutProgress::cluster)
                 .collect(Collectors.toSet());
-        records.values().forEach(each -> each.back(ended));
+        records.values().forEach(each -> each.setRejoined(ended));
     }
 }

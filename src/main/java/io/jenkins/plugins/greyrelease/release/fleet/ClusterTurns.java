@@ -35,30 +35,33 @@ final class ClusterTurns {
     private final Set<String> started = new TreeSet<>();
 
     /**
-     * @param places the clusters; "cluster started" is not repeated for those in which the release had already started
+     * @param contexts the clusters; "cluster started" is not repeated for those in which the release had already
+     *     started
      */
-    ClusterTurns(ReleaseSpec spec, RunningRelease.Parts parts, Collection<RolloutContext> places) {
+    ClusterTurns(ReleaseSpec spec, RunningRelease.Parts parts, Collection<RolloutContext> contexts) {
         this.spec = spec;
         this.publisher = parts.publisher();
         this.by = parts.hooks().by();
-        places.stream()
-                .filter(RolloutContext::hasBegun)
+        contexts.stream()
+                .filter(RolloutContext::hasStarted)
                 .map(RolloutContext::name)
                 .forEach(started::add);
     }
 
     /** Publishes the start events that this goal implies. Call before the cluster is given the goal. */
-    void tell(ClusterRollout rollout, RolloutGoal goal, FleetState state, boolean reverts) {
-        String cluster = rollout.place().name();
-        RolloutProgress standing = state.standing(cluster);
+    void publishStart(ClusterRollout rollout, RolloutGoal goal, FleetState state, boolean reverts) {
+        String cluster = rollout.context().name();
+        RolloutProgress progress = state.progressOf(cluster);
         if ((goal instanceof RolloutGoal.Grow || goal instanceof RolloutGoal.Promote) && started.add(cluster)) {
-            String what = standing.desired() + " pods, " + rollout.place().brings(spec.change());
+            String description =
+                    progress.desired() + " pods, " + rollout.context().describeChange(spec.change());
             String plan = PlanBinding.label(state.plan().hash());
-            publisher.begins(cluster, "its turn: " + what + ", plan " + plan, beginning(rollout.place(), state, plan));
+            publisher.clusterStarted(
+                    cluster, "its turn: " + description + ", plan " + plan, beginning(rollout.context(), state, plan));
         }
         if (goal instanceof RolloutGoal.Grow grow && !reverts) {
-            boolean begins = !(rollout.goal() instanceof RolloutGoal.Grow before) || before.batch() != grow.batch();
-            if (begins && standing.reached() < grow.batch()) {
+            boolean starts = !(rollout.goal() instanceof RolloutGoal.Grow before) || before.batch() != grow.batch();
+            if (starts && progress.reached() < grow.batch()) {
                 publisher.say(
                         Kind.BATCH_STARTED,
                         cluster,
@@ -68,34 +71,34 @@ final class ClusterTurns {
                                 "batch {0}: canary to {1} of {2} pods",
                                 grow.batch(),
                                 grow.canary(),
-                                standing.desired()));
+                                progress.desired()));
             }
         }
     }
 
-    private ReleaseBeginning beginning(RolloutContext place, FleetState state, String plan) {
-        int batches = state.plan().wavesOf(place.name()).stream()
+    private ReleaseBeginning beginning(RolloutContext context, FleetState state, String plan) {
+        int batches = state.plan().wavesOf(context.name()).stream()
                 .mapToInt(Wave::batches)
                 .max()
                 .orElse(0);
         return new ReleaseBeginning(
                 by,
-                place.old().map(PodImages::of).orElse(List.of()),
-                place.fresh().map(PodImages::of).orElse(List.of()),
+                context.oldTemplate().map(PodImages::of).orElse(List.of()),
+                context.newTemplate().map(PodImages::of).orElse(List.of()),
                 plan,
-                state.standing(place.name()).desired(),
+                state.progressOf(context.name()).desired(),
                 batches,
                 spec.batches().sizes().stream().map(Object::toString).toList(),
                 spec.change() instanceof Change.Earlier,
-                String.join(", ", config(place.fresh(), place.old())),
-                place.old().map(TemplateHash::of).orElse(""),
-                place.fresh().map(TemplateHash::of).orElse(""));
+                String.join(", ", config(context.newTemplate(), context.oldTemplate())),
+                context.oldTemplate().map(TemplateHash::of).orElse(""),
+                context.newTemplate().map(TemplateHash::of).orElse(""));
     }
 
     /** The ConfigMaps with released configuration that only the new version reads. */
-    private List<String> config(Optional<PodTemplateSpec> fresh, Optional<PodTemplateSpec> old) {
-        Set<String> before = old.map(ConfigReferences::names).orElse(Set.of());
-        return fresh.map(ConfigReferences::names).orElse(Set.of()).stream()
+    private List<String> config(Optional<PodTemplateSpec> newTemplate, Optional<PodTemplateSpec> oldTemplate) {
+        Set<String> before = oldTemplate.map(ConfigReferences::names).orElse(Set.of());
+        return newTemplate.map(ConfigReferences::names).orElse(Set.of()).stream()
                 .filter(name -> Configuration.isReleased(spec.app(), name) && !before.contains(name))
                 .toList();
     }

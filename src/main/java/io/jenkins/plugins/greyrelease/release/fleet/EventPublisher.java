@@ -32,7 +32,7 @@ import java.util.function.Function;
  * <p>Confined to the release's executor.
  */
 final class EventPublisher {
-    private static final Set<Kind> TOLD_VOTERS = EnumSet.of(
+    private static final Set<Kind> SHOWN_TO_VOTERS = EnumSet.of(
             Kind.BATCH_STARTED,
             Kind.BATCH_REACHED,
             Kind.CHECK_PASSED,
@@ -40,7 +40,7 @@ final class EventPublisher {
             Kind.CHECK_FAILED,
             Kind.WARNING,
             Kind.UNREACHABLE);
-    private static final int MOST = 400;
+    private static final int MAX_RECENT_EVENTS = 400;
 
     private final Scheduler scheduler;
     private final ReleaseHooks hooks;
@@ -49,7 +49,7 @@ final class EventPublisher {
     private final Map<String, ReleaseRecord> records = new TreeMap<>();
     private String release = "";
 
-    private volatile List<ReleaseEvent> soFar = List.of();
+    private volatile List<ReleaseEvent> recentEvents = List.of();
 
     EventPublisher(Scheduler scheduler, ReleaseHooks hooks, ReleaseLog log, boolean isRollback) {
         this.isRollback = isRollback;
@@ -59,40 +59,40 @@ final class EventPublisher {
     }
 
     /** Adds this cluster's record to the recipients of events. */
-    void begin(String newRelease, String cluster, ReleaseRecord record) {
+    void addRecord(String newRelease, String cluster, ReleaseRecord record) {
         release = newRelease;
         records.putIfAbsent(cluster, record);
     }
 
     /** Flushes and drops the current records. Call before the release is reopened with new records. */
-    void anew() {
-        hurry();
+    void reset() {
+        startFlush();
         records.clear();
     }
 
     /** Starts flushing the records without waiting, for when this process stops running the release. */
-    void hurry() {
-        records.values().forEach(ReleaseRecord::hurry);
+    void startFlush() {
+        records.values().forEach(ReleaseRecord::writeBuffered);
     }
 
     /** Publishes an event of the release as a whole. */
-    void say(Kind kind, String text) {
+    void publish(Kind kind, String text) {
         say(kind, Message.plain(text));
     }
 
     /** Publishes an event of the release as a whole. */
     void say(Kind kind, Message message) {
         ReleaseEvent event = new ReleaseEvent(scheduler.now(), kind, Optional.empty(), 0, message, "");
-        tell(event);
+        dispatch(event);
         records.values().forEach(record -> record.note(release, event));
     }
 
     /**
      * Publishes the end of the release.
      *
-     * @param takenBack returns the details of a rolled-back version for a cluster's record
+     * @param rolledBackVersion returns the details of a rolled-back version for a cluster's record
      */
-    void end(ReleaseResult result, Message reason, Function<String, Optional<ObjectNode>> takenBack) {
+    void end(ReleaseResult result, Message reason, Function<String, Optional<ObjectNode>> rolledBackVersion) {
         // "RELEASED" would suggest that a requested rollback had failed.
         Object word = isRollback && result.outcome() == Outcome.RELEASED ? "RESTORED" : result.outcome();
         Message message = reason.text().isEmpty()
@@ -105,9 +105,9 @@ final class EventPublisher {
                 0,
                 message,
                 result.outcome().id());
-        tell(event);
-        records.forEach(
-                (cluster, record) -> record.note(release, event, RolledBackVersion.KEY, takenBack.apply(cluster)));
+        dispatch(event);
+        records.forEach((cluster, record) ->
+                record.note(release, event, RolledBackVersion.KEY, rolledBackVersion.apply(cluster)));
     }
 
     /** Publishes an event in one cluster. Batch 0 means no batch. */
@@ -121,12 +121,12 @@ final class EventPublisher {
                 ? Message.of("event.runs-restored", "{0} runs the restored version", message.arg(0))
                 : message;
         ReleaseEvent event = new ReleaseEvent(scheduler.now(), kind, Optional.of(cluster), batch, shown, "");
-        if (TOLD_VOTERS.contains(kind)) {
-            List<ReleaseEvent> all = new ArrayList<>(soFar);
+        if (SHOWN_TO_VOTERS.contains(kind)) {
+            List<ReleaseEvent> all = new ArrayList<>(recentEvents);
             all.add(event);
-            soFar = List.copyOf(all.subList(Math.max(0, all.size() - MOST), all.size()));
+            recentEvents = List.copyOf(all.subList(Math.max(0, all.size() - MAX_RECENT_EVENTS), all.size()));
         }
-        tell(event);
+        dispatch(event);
         // Individual writes would fill the record and add nothing to the events that report their result.
         if (kind != Kind.WROTE && records.containsKey(cluster)) {
             records.get(cluster).note(release, event);
@@ -134,11 +134,11 @@ final class EventPublisher {
     }
 
     /** Publishes the start of the release in a cluster. */
-    void begins(String cluster, String text, ReleaseBeginning what) {
+    void clusterStarted(String cluster, String text, ReleaseBeginning beginning) {
         ReleaseEvent event = new ReleaseEvent(scheduler.now(), Kind.CLUSTER_STARTED, Optional.of(cluster), 0, text);
-        tell(event);
+        dispatch(event);
         if (records.containsKey(cluster)) {
-            records.get(cluster).note(release, event, ReleaseBeginning.KEY, Optional.of(what.json()));
+            records.get(cluster).note(release, event, ReleaseBeginning.KEY, Optional.of(beginning.json()));
         }
     }
 
@@ -146,7 +146,7 @@ final class EventPublisher {
      * Records that the check of a wave is running, so that a user who inspects the clusters sees what the release is
      * waiting for.
      */
-    void checks(Wave wave) {
+    void checkStarted(Wave wave) {
         String text = "check of batch " + wave.batch() + " of " + wave.batches() + " runs";
         wave.targets().stream()
                 .map(Wave.Target::cluster)
@@ -163,16 +163,16 @@ final class EventPublisher {
     }
 
     /** Publishes the response to a command that another process wrote as a label. */
-    void answered(String cluster, String label, CommandAnswer answer) {
+    void commandAnswered(String cluster, String label, CommandAnswer answer) {
         ReleaseEvent event = new ReleaseEvent(
                 scheduler.now(), Kind.ASKED, Optional.of(cluster), 0, answer.message(label), answer.outcome());
-        tell(event);
+        dispatch(event);
         if (records.containsKey(cluster)) {
             records.get(cluster).note(release, event, CommandAnswer.KEY, Optional.of(answer.json()));
         }
     }
 
-    private void tell(ReleaseEvent event) {
+    private void dispatch(ReleaseEvent event) {
         log.event(event);
         hooks.event(event);
     }
@@ -189,7 +189,7 @@ final class EventPublisher {
 
     /** See {@link Release#soFar}. Thread-safe. */
     List<ReleaseEvent> soFar() {
-        return soFar;
+        return recentEvents;
     }
 
     /** Describes who stopped the release, when, and the {@code onAbort} setting. */
@@ -199,14 +199,14 @@ final class EventPublisher {
                 "{0} at {1}; onAbort is {2}",
                 who,
                 scheduler.now().truncatedTo(ChronoUnit.SECONDS),
-                ReleaseCommands.word(spec.failures().onAbort()));
+                ReleaseCommands.optionValue(spec.failures().onAbort()));
     }
 
     /** Returns the reason for a rejected or aborted verdict. */
-    Message against(ReleaseHooks.Verdict verdict, ReleaseSpec spec) {
-        if (verdict instanceof ReleaseHooks.Verdict.Rejected no) {
+    Message failureReason(ReleaseHooks.Verdict verdict, ReleaseSpec spec) {
+        if (verdict instanceof ReleaseHooks.Verdict.Rejected rejected) {
 
-            return Message.plain(no.reason());
+            return Message.plain(rejected.reason());
         }
         return stopped(((ReleaseHooks.Verdict.Aborted) verdict).message(), spec);
     }
@@ -214,10 +214,10 @@ final class EventPublisher {
     /**
      * Returns the release's failure message for a failed check. The administrators' log omits the check's own reason.
      */
-    Message checkFailed(int batch, String cluster, Message why) {
+    Message checkFailed(int batch, String cluster, Message reason) {
         Message failure =
-                Message.of("release.check-failed", "check of batch {0} in {1} failed: {2}", batch, cluster, why);
-        log.leaveOut(failure);
+                Message.of("release.check-failed", "check of batch {0} in {1} failed: {2}", batch, cluster, reason);
+        log.redact(failure);
         return failure;
     }
 

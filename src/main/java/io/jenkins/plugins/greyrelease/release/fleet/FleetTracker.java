@@ -36,11 +36,11 @@ final class FleetTracker {
     private final ReleaseSpec spec;
     private final EventPublisher publisher;
     private final Map<String, ClusterRollout> rollouts;
-    private final Map<String, Message> trouble = new ConcurrentSkipListMap<>();
-    private final Set<String> still = new TreeSet<>();
+    private final Map<String, Message> problems = new ConcurrentSkipListMap<>();
+    private final Set<String> pausedClusters = new TreeSet<>();
     private final Map<String, RolloutGoal.Grow> reachedGoals = new HashMap<>();
     private volatile FleetState state;
-    private volatile Message pausedFor = Message.NONE;
+    private volatile Message pauseMessage = Message.NONE;
     private volatile Message reason = Message.NONE;
     private boolean leaving;
 
@@ -49,7 +49,7 @@ final class FleetTracker {
         this.spec = spec;
         this.publisher = publisher;
         this.rollouts = rollouts;
-        this.pausedFor = state.pause().map(PauseReason::message).orElse(Message.NONE);
+        this.pauseMessage = state.pause().map(PauseReason::message).orElse(Message.NONE);
     }
 
     FleetState state() {
@@ -66,8 +66,8 @@ final class FleetTracker {
     }
 
     /** The message of a pause, with the commands that end it. */
-    static Message paused(Message why) {
-        return Message.of("release.paused", "{0}. Resume to go on, promote now, or roll back now", why);
+    static Message paused(Message cause) {
+        return Message.of("release.paused", "{0}. Resume to go on, promote now, or roll back now", cause);
     }
 
     Message rollsBack() {
@@ -75,13 +75,13 @@ final class FleetTracker {
     }
 
     /** Returns why the release is paused, or empty if it is not. */
-    Message pausedFor() {
-        return pausedFor;
+    Message pauseMessage() {
+        return pauseMessage;
     }
 
     /** Returns the clusters that are unreachable or need user action. */
-    Set<String> troubled() {
-        return Collections.unmodifiableSet(trouble.keySet());
+    Set<String> blockedClusters() {
+        return Collections.unmodifiableSet(problems.keySet());
     }
 
     /** Returns the cluster's current batch goal if it has been reached, and otherwise empty. */
@@ -103,45 +103,45 @@ final class FleetTracker {
     boolean pauseIsWritten() {
         return rollouts.values().stream()
                 .filter(rollout -> rollout.goal() instanceof RolloutGoal.Pause)
-                .map(rollout -> rollout.place().name())
-                .allMatch(name -> still.contains(name)
-                        || trouble.containsKey(name)
-                        || state.standing(name).unreachable());
+                .map(rollout -> rollout.context().name())
+                .allMatch(name -> pausedClusters.contains(name)
+                        || problems.containsKey(name)
+                        || state.progressOf(name).unreachable());
     }
 
     /** One line per cluster, after the reason of a pause. */
     String status() {
-        return ReleaseReports.status(rollouts, trouble, state.paused() ? pausedFor.text() : "");
+        return ReleaseReports.status(rollouts, problems, state.paused() ? pauseMessage.text() : "");
     }
 
     /** Returns why a cluster has not finished, or empty if the tracker does not know. */
-    Message standsFor(String cluster) {
-        return trouble.getOrDefault(cluster, state.paused() ? pausedFor : Message.NONE);
+    Message blockingReason(String cluster) {
+        return problems.getOrDefault(cluster, state.paused() ? pauseMessage : Message.NONE);
     }
 
     /** Sets why the release is blocked in a cluster. An empty message clears the problem. */
-    void trouble(String cluster, Message text) {
+    void setProblem(String cluster, Message text) {
         if (text.isEmpty()) {
-            trouble.remove(cluster);
+            problems.remove(cluster);
         } else {
-            trouble.put(cluster, text);
+            problems.put(cluster, text);
         }
     }
 
-    void pause(PauseReason pause, Message why) {
-        pausedFor = why;
-        still.clear();
+    void pause(PauseReason pause, Message cause) {
+        pauseMessage = cause;
+        pausedClusters.clear();
         state = state.paused(pause);
-        publisher.say(Kind.PAUSED, paused(why));
+        publisher.say(Kind.PAUSED, paused(cause));
     }
 
     /** Publishes a pause or rollback inherited from an earlier process. */
-    void begin(Message whyBack) {
+    void publishInheritedState(Message rollbackReason) {
         if (state.paused()) {
-            Message why = state.pause().map(PauseReason::message).orElse(Message.NONE);
-            publisher.say(Kind.PAUSED, paused(Message.of("event.still-paused", "it was {0} and still is", why)));
+            Message cause = state.pause().map(PauseReason::message).orElse(Message.NONE);
+            publisher.say(Kind.PAUSED, paused(Message.of("event.still-paused", "it was {0} and still is", cause)));
         } else if (state.intent() == Intent.BACK) {
-            reason = whyBack;
+            reason = rollbackReason;
             publisher.say(Kind.ROLLING_BACK, rollsBack());
         }
     }
@@ -159,7 +159,7 @@ final class FleetTracker {
 
     /** Promotes all clusters to the new version immediately, at a user's request. */
     void promote(String by) {
-        pausedFor = Message.NONE;
+        pauseMessage = Message.NONE;
         state = state.with(Intent.PROMOTE);
         publisher.say(
                 Kind.PROMOTING,
@@ -172,74 +172,75 @@ final class FleetTracker {
 
     /** Resumes the release at a user's request. */
     void resume(String by) {
-        pausedFor = Message.NONE;
+        pauseMessage = Message.NONE;
         state = state.resumed();
-        trouble.clear();
+        problems.clear();
         publisher.say(Kind.RESUMED, Message.of("event.resumed", "resumed by {0}", Message.actor(by)));
         rollouts.values().forEach(ClusterRollout::retry);
     }
 
     /** Rolls back in all clusters. */
-    void back(Message why) {
-        reason = why;
-        turn(state.with(Intent.BACK));
+    void rollBack(Message cause) {
+        reason = cause;
+        transition(state.with(Intent.BACK));
     }
 
     /**
      * Called when a cluster's labels record that the whole release is rolling back. That write may come from a dead
      * process, and arrive after this process has read the labels.
      */
-    void toldToReturn(String cluster) {
-        state = state.with(state.standing(cluster).toldToReturn());
+    void onRollbackLabelled(String cluster) {
+        state = state.with(state.progressOf(cluster).withRollbackLabelled());
         if (state.intent() != Intent.BACK) {
-            back(Message.plain("the process before this one had begun to roll back"));
+            rollBack(Message.plain("the process before this one had begun to roll back"));
         }
     }
 
     /** Aborts the release according to {@code onAbort}. */
     void abort(String by) {
         reason = publisher.stopped(CommandLabel.rollbackReason(Command.ABORT, by), spec);
-        String where = rollouts.keySet().iterator().next();
-        for (RolloutProgress standing : state.standings().values()) {
-            where = standing.exposed() ? standing.cluster() : where;
+        String failedCluster = rollouts.keySet().iterator().next();
+        for (RolloutProgress progress : state.progressByCluster().values()) {
+            failedCluster = progress.exposed() ? progress.cluster() : failedCluster;
         }
-        turn(FleetDecision.failed(state, where, spec.failures().onAbort()));
+        transition(FleetDecision.failed(state, failedCluster, spec.failures().onAbort()));
     }
 
     /** Records that another process has taken over the release. */
-    void overtaken(String why) {
-        reason = Message.plain(why);
+    void onTakenOver(String cause) {
+        reason = Message.plain(cause);
     }
 
     /** Sets a new state, and publishes any pause or rollback that it starts. */
-    private void turn(FleetState next) {
-        boolean turned = next.intent() == Intent.BACK && state.intent() != Intent.BACK;
+    private void transition(FleetState next) {
+        boolean startsRollback = next.intent() == Intent.BACK && state.intent() != Intent.BACK;
         if (next.paused() && !state.paused()) {
-            pausedFor = reason;
-            still.clear();
+            pauseMessage = reason;
+            pausedClusters.clear();
             publisher.say(Kind.PAUSED, paused(reason));
         }
         state = next;
-        if (turned) {
+        if (startsRollback) {
             publisher.say(Kind.ROLLING_BACK, rollsBack());
             for (ClusterRollout rollout : rollouts.values()) {
-                if (rollout.place().already()) {
+                if (rollout.context().alreadyReleased()) {
                     // The cluster already ran the new version, so this release has nothing to roll back.
-                    state = state.with(state.standing(rollout.place().name()).at(Stage.UNTOUCHED));
+                    state = state.with(
+                            state.progressOf(rollout.context().name()).at(Stage.UNTOUCHED));
                 }
             }
         }
     }
 
     /** Called when the app's desired pod count changes. */
-    void wants(String cluster, int desired) {
-        RolloutProgress standing = state.standing(cluster);
+    void onDesiredPodsChanged(String cluster, int desired) {
+        RolloutProgress progress = state.progressOf(cluster);
         // A cluster that is locked for the rollback reports its count before it reports the lock.
-        boolean ended = standing.stage() == Stage.NEW && state.intent() != Intent.BACK;
-        boolean changing = !ended && standing.stage() != Stage.OLD;
-        if (changing && standing.desired() != desired) {
-            boolean begun = rollouts.get(cluster).pods().stream().anyMatch(pods -> pods.newPods() > 0);
-            state = state.with(begun ? standing.wants(desired) : standing.wantsFirst(desired))
+        boolean ended = progress.stage() == Stage.NEW && state.intent() != Intent.BACK;
+        boolean changing = !ended && progress.stage() != Stage.OLD;
+        if (changing && progress.desired() != desired) {
+            boolean started = rollouts.get(cluster).pods().stream().anyMatch(pods -> pods.newPods() > 0);
+            state = state.with(started ? progress.withDesired(desired) : progress.withInitialDesired(desired))
                     .replanned();
         }
     }
@@ -252,107 +253,111 @@ final class FleetTracker {
         }
         if (outcome instanceof RolloutAction.Reached reached) {
             if (reached.end() == RolloutAction.End.PAUSED) {
-                still.add(cluster);
+                pausedClusters.add(cluster);
                 return;
             }
-            trouble.remove(cluster);
+            problems.remove(cluster);
             reached(rollout, goal, reached);
         } else if (outcome instanceof RolloutAction.Failed failed) {
-            trouble.put(cluster, failed.message());
+            problems.put(cluster, failed.message());
             if (state.intent() == Intent.BACK) {
                 publisher.say(Kind.PAUSED, cluster, 0, failed.message());
             } else {
                 reason = Message.inCluster(cluster, failed.message());
                 publisher.say(Kind.CHECK_FAILED, cluster, batch(goal), failed.message());
-                turn(FleetDecision.failed(state, cluster, spec.failures().onFailure()));
+                transition(FleetDecision.failed(state, cluster, spec.failures().onFailure()));
             }
         } else if (outcome instanceof RolloutAction.Stop stop) {
-            trouble.put(cluster, Message.plain(stop.why()));
+            problems.put(cluster, Message.plain(stop.why()));
             publisher.say(Kind.PAUSED, cluster, batch(goal), stop.why());
         }
     }
 
     private void reached(ClusterRollout rollout, RolloutGoal goal, RolloutAction.Reached reached) {
-        String cluster = rollout.place().name();
-        RolloutProgress standing = state.standing(cluster);
+        String cluster = rollout.context().name();
+        RolloutProgress progress = state.progressOf(cluster);
         switch (reached.end()) {
             case BATCH -> {
-                boolean again = false;
+                boolean repeated = false;
                 if (goal instanceof RolloutGoal.Grow grow) {
-                    again = !grow.check().labels().isEmpty();
+                    repeated = !grow.check().labels().isEmpty();
                     reachedGoals.put(cluster, grow);
                 }
-                if (!again) {
+                if (!repeated) {
                     publisher.say(Kind.BATCH_REACHED, cluster, batch(goal), reached.message());
                 }
-                state = state.with(rollout.reverts() ? standing.at(Stage.REGROWN) : standing.reached(batch(goal)));
+                state = state.with(rollout.reverts() ? progress.at(Stage.REGROWN) : progress.reached(batch(goal)));
             }
-            case RESERVED -> state = state.with(standing.at(Stage.FORWARD));
+            case RESERVED -> state = state.with(progress.at(Stage.FORWARD));
             // The reconciler that lost contact was replaced before it could report that the cluster is reachable again.
-            case CLAIMED -> state = state.with(standing.at(Stage.CLAIMED).answering(true));
-            case RETURNED -> state = rollout.reverts() ? state.with(standing.at(Stage.RETURNED)) : state;
+            case CLAIMED -> state = state.with(progress.at(Stage.CLAIMED).withReachable(true));
+            case RETURNED -> state = rollout.reverts() ? state.with(progress.at(Stage.RETURNED)) : state;
             case NEW -> ended(rollout, rollout.reverts() ? Stage.OLD : Stage.NEW, reached.message());
             case OLD -> ended(rollout, rollout.reverts() ? Stage.NEW : Stage.OLD, reached.message());
         }
     }
 
-    private void ended(ClusterRollout rollout, Stage stage, Message what) {
-        String cluster = rollout.place().name();
-        if (state.standing(cluster).stage() != stage) {
+    private void ended(ClusterRollout rollout, Stage stage, Message message) {
+        String cluster = rollout.context().name();
+        if (state.progressOf(cluster).stage() != stage) {
             Kind kind = stage == Stage.NEW ? Kind.CLUSTER_DONE : Kind.ROLLED_BACK;
-            publisher.say(kind, cluster, 0, what);
-            state = state.with(state.standing(cluster).at(stage));
+            publisher.say(kind, cluster, 0, message);
+            state = state.with(state.progressOf(cluster).at(stage));
         }
         WaveGroup group = state.groupOf(cluster);
-        if (stage == Stage.OLD && state.intent() != Intent.BACK && !group.left()) {
+        if (stage == Stage.OLD && state.intent() != Intent.BACK && !group.abandoned()) {
             // The previous process had abandoned this group, and its write arrived after this process had read the
             // labels.
-            state = state.left(group);
+            state = state.abandon(group);
         }
     }
 
     /** Called with the verdict of a check. */
-    void judged(Action.Check check, Verdict verdict) {
+    void onVerdict(Action.Check check, Verdict verdict) {
         Wave wave = check.wave();
-        String where = wave.targets().get(0).cluster();
-        WaveGroup group = state.groupOf(where);
-        if (state.intent() != Intent.FORWARD || group.left()) {
+        String failedCluster = wave.targets().get(0).cluster();
+        WaveGroup group = state.groupOf(failedCluster);
+        if (state.intent() != Intent.FORWARD || group.abandoned()) {
             // The release is rolling back or was promoted, so the verdict no longer matters.
             return;
         }
         if (verdict instanceof Verdict.Marked marked) {
             String warning = marked.mark().describe() + " in the check of batch " + wave.batch()
                     + ", but the release continues. To fail the check instead, set 'failOnUnstable: true'";
-            publisher.say(Kind.WARNING, where, wave.batch(), warning);
+            publisher.say(Kind.WARNING, failedCluster, wave.batch(), warning);
         }
         if (verdict.good()) {
             boolean checked = !(verdict instanceof Verdict.Unchecked);
-            Message what = verdict instanceof Verdict.Unchecked none
+            Message message = verdict instanceof Verdict.Unchecked none
                     ? Message.plain("batch " + wave.batch() + " was not checked: " + none.why())
                     : Message.of("event.check-passed", "check of batch {0} passed", wave.batch());
             wave.targets()
                     .forEach(target -> publisher.say(
-                            checked ? Kind.CHECK_PASSED : Kind.UNCHECKED, target.cluster(), wave.batch(), what));
+                            checked ? Kind.CHECK_PASSED : Kind.UNCHECKED, target.cluster(), wave.batch(), message));
             if (group.passed() == check.group().passed()) {
                 state = state.passed(group);
             }
             return;
         }
         boolean aborted = verdict instanceof Verdict.Aborted;
-        Message why = publisher.against(verdict, spec);
+        Message cause = publisher.failureReason(verdict, spec);
 
         if (aborted) {
             reason = Message.of(
-                    "release.check-stopped", "check of batch {0} in {1} was stopped: {2}", wave.batch(), where, why);
-        } else if (why.text().isEmpty()) {
-            reason = Message.plain("check of batch " + wave.batch() + " in " + where + " failed");
+                    "release.check-stopped",
+                    "check of batch {0} in {1} was stopped: {2}",
+                    wave.batch(),
+                    failedCluster,
+                    cause);
+        } else if (cause.text().isEmpty()) {
+            reason = Message.plain("check of batch " + wave.batch() + " in " + failedCluster + " failed");
         } else {
-            reason = publisher.checkFailed(wave.batch(), where, why);
+            reason = publisher.checkFailed(wave.batch(), failedCluster, cause);
         }
-        wave.targets().forEach(target -> publisher.say(Kind.CHECK_FAILED, target.cluster(), wave.batch(), why));
-        turn(FleetDecision.failed(
+        wave.targets().forEach(target -> publisher.say(Kind.CHECK_FAILED, target.cluster(), wave.batch(), cause));
+        transition(FleetDecision.failed(
                 state,
-                where,
+                failedCluster,
                 aborted ? spec.failures().onAbort() : spec.failures().onFailure()));
     }
 

@@ -15,14 +15,14 @@ import java.util.Set;
  * <p>Confined to the release's executor.
  */
 final class LabelCommands {
-    private static final Set<Command> BACK = EnumSet.of(Command.ROLL_BACK_NOW, Command.ABORT);
+    private static final Set<Command> ROLLBACK_COMMANDS = EnumSet.of(Command.ROLL_BACK_NOW, Command.ABORT);
     private static final Set<Stage> UNLOCKED = EnumSet.of(Stage.UNTOUCHED, Stage.NEW, Stage.OLD);
 
     private final RunningRelease.Parts parts;
     private final FleetTracker tracker;
     private final ReleaseCommands commands;
     private final Map<String, ClusterRollout> rollouts;
-    private Runnable leaving = () -> {};
+    private Runnable pendingExclusion = () -> {};
 
     LabelCommands(
             RunningRelease.Parts parts,
@@ -41,40 +41,41 @@ final class LabelCommands {
      *
      * @return false if the release is reopened
      */
-    boolean carryOut(String cluster, String label) {
-        boolean leaves = CommandLabel.leavesOut(label);
-        if (leaves && isLocked()) {
-            if (leave(cluster, label)) {
+    boolean execute(String cluster, String label) {
+        boolean excludes = CommandLabel.excludesClusters(label);
+        if (excludes && isLocked()) {
+            if (exclude(cluster, label)) {
                 return false;
             }
-        } else if (leaves
-                && BACK.contains(CommandLabel.read(label).orElseThrow().command())) {
-            leaving = () -> leave(cluster, label);
-        } else if (leaves) {
-            String over = "it has ended in all clusters but those that are left out";
-            parts.publisher().answered(cluster, label, CommandAnswer.done(over));
-            return !leave(cluster, label);
+        } else if (excludes
+                && ROLLBACK_COMMANDS.contains(
+                        CommandLabel.read(label).orElseThrow().command())) {
+            pendingExclusion = () -> exclude(cluster, label);
+        } else if (excludes) {
+            String message = "it has ended in all clusters but those that are left out";
+            parts.publisher().commandAnswered(cluster, label, CommandAnswer.done(message));
+            return !exclude(cluster, label);
         }
-        parts.publisher().answered(cluster, label, commands.byLabel(label));
+        parts.publisher().commandAnswered(cluster, label, commands.executeLabel(label));
         return true;
     }
 
-    private boolean leave(String cluster, String label) {
-        return parts.owner().leavesOut(rollouts.get(cluster).place().cluster(), label);
+    private boolean exclude(String cluster, String label) {
+        return parts.owner().onExclusion(rollouts.get(cluster).context().cluster(), label);
     }
 
     /** Call after each step. */
     void settle() {
         if (isLocked()) {
-            Runnable now = leaving;
-            leaving = () -> {};
+            Runnable now = pendingExclusion;
+            pendingExclusion = () -> {};
             now.run();
         }
     }
 
     /** Whether the release has locked a reachable cluster. */
     private boolean isLocked() {
-        return tracker.state().standings().values().stream()
+        return tracker.state().progressByCluster().values().stream()
                 .anyMatch(each -> !each.unreachable() && !UNLOCKED.contains(each.stage()));
     }
 }

@@ -23,11 +23,13 @@ final class PendingCommands {
     /**
      * Accepts or rejects a command.
      *
-     * @param takesBack whether another release is being rolled back first
+     * @param superseding whether another release is being rolled back first
      */
-    void take(Given given, boolean takesBack, CompletableFuture<String> answer) {
+    void accept(Given given, boolean superseding, CompletableFuture<String> answer) {
         Command command = given.command();
-        if (command == Command.PROMOTE_NOW || command == Command.NEXT || command == Command.RESUME && !waits()) {
+        if (command == Command.PROMOTE_NOW
+                || command == Command.NEXT
+                || command == Command.RESUME && !isPauseRequested()) {
             answer.completeExceptionally(new ReleaseCommands.Refused("the release of " + app
                     + " has not begun: preflight is still running. Ask again when its first batch has begun"));
             return;
@@ -38,14 +40,15 @@ final class PendingCommands {
                     case PAUSE -> "the release of " + app + " will pause before its first batch";
                     case RESUME -> "the release of " + app + " begins when preflight has passed";
                     default ->
-                        (takesBack ? "the release before it is rolled back to its end; " : "") + "the release of " + app
+                        (superseding ? "the release before it is rolled back to its end; " : "") + "the release of "
+                                + app
                                 + " ends before it begins; one that is under way already in the clusters is stopped as"
                                 + " asked";
                 });
     }
 
     /** Whether the release should pause before its first batch. */
-    boolean waits() {
+    boolean isPauseRequested() {
         return last.filter(given -> given.command() == Command.PAUSE).isPresent();
     }
 

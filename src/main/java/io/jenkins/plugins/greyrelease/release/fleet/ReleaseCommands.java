@@ -40,8 +40,8 @@ final class ReleaseCommands {
     static final class Refused extends IllegalStateException {
         private static final long serialVersionUID = 1L;
 
-        Refused(String why) {
-            super(why);
+        Refused(String reason) {
+            super(reason);
         }
     }
 
@@ -51,7 +51,7 @@ final class ReleaseCommands {
      * @return a sentence that describes what will happen
      * @throws Refused with the reason and an alternative
      */
-    String give(Command command, String by) {
+    String execute(Command command, String by) {
         return switch (command) {
             case PAUSE -> pause(by);
             case RESUME -> resume(by);
@@ -68,17 +68,18 @@ final class ReleaseCommands {
      * @param label value of {@code ReleaseLabels.ASKED}
      * @return what will happen, or why the command was rejected
      */
-    CommandAnswer byLabel(String label) {
-        Optional<CommandLabel> order = CommandLabel.read(label);
-        if (order.isEmpty()) {
+    CommandAnswer executeLabel(String label) {
+        Optional<CommandLabel> commandLabel = CommandLabel.read(label);
+        if (commandLabel.isEmpty()) {
             return CommandAnswer.unknown();
         }
-        boolean still = tracker.state().paused() || !tracker.troubled().isEmpty();
-        if (CommandLabel.leavesOut(label) && order.get().command() == Command.RESUME && !still) {
+        boolean blocked = tracker.state().paused() || !tracker.blockedClusters().isEmpty();
+        if (CommandLabel.excludesClusters(label) && commandLabel.get().command() == Command.RESUME && !blocked) {
             return CommandAnswer.done(name + " goes on without the clusters that were left out");
         }
         try {
-            return CommandAnswer.done(give(order.get().command(), order.get().by()));
+            return CommandAnswer.done(
+                    execute(commandLabel.get().command(), commandLabel.get().by()));
         } catch (Refused refusal) {
             return CommandAnswer.refused(refusal.getMessage());
         }
@@ -92,54 +93,56 @@ final class ReleaseCommands {
                         : "begin a new one");
     }
 
-    private boolean goesBack() {
+    private boolean rollsBack() {
         return tracker.state().intent() == Intent.BACK;
     }
 
     private String pause(String by) {
-        if (goesBack()) {
+        if (rollsBack()) {
             throw new Refused(name + " rolls back (" + tracker.reason()
                     + "), which is the safe way and is not paused half-way." + " Wait for its end, then release again");
         }
         if (tracker.state().paused()) {
-            return name + " is paused already: " + tracker.pausedFor();
+            return name + " is paused already: " + tracker.pauseMessage();
         }
         tracker.pause(
                 new PauseReason(PauseReason.Cause.PERSON, by),
                 Message.of("release.paused-by", "paused by {0}", Message.actor(by)));
-        boolean promoting = tracker.state().standings().values().stream().anyMatch(s -> s.stage() == Stage.PROMOTING);
+        boolean promoting =
+                tracker.state().progressByCluster().values().stream().anyMatch(s -> s.stage() == Stage.PROMOTING);
         return name + " is paused, also when this process ends; capacity is kept"
                 + (promoting ? ", and a hand-over that has begun is finished" : "")
                 + ". Resume, promote now, or roll back now";
     }
 
     private String resume(String by) {
-        boolean stuck = !tracker.troubled().isEmpty();
+        boolean stuck = !tracker.blockedClusters().isEmpty();
         if (!tracker.state().paused() && !stuck) {
             throw new Refused(
-                    name + " is not paused: it " + (goesBack() ? "rolls back" : "goes on") + "; see its status");
+                    name + " is not paused: it " + (rollsBack() ? "rolls back" : "goes on") + "; see its status");
         }
         tracker.resume(by);
-        return goesBack() ? name + " goes on rolling back: what was refused is tried again" : name + " goes on";
+        return rollsBack() ? name + " goes on rolling back: what was refused is tried again" : name + " goes on";
     }
 
     private String promote(String by) {
-        if (goesBack()) {
+        if (rollsBack()) {
             throw new Refused(name + " rolls back (" + tracker.reason() + ") and cannot be promoted any more."
                     + " Wait for its end, then release again");
         }
         if (tracker.state().intent() == Intent.PROMOTE && !tracker.state().paused()) {
             return name + " is being promoted already";
         }
-        List<String> left = RemainingChecks.words(tracker.state());
+        List<String> remaining = RemainingChecks.describe(tracker.state());
         tracker.promote(by);
         return "all clusters of " + name + " go to the new version, without further checks and approvals"
-                + (left.isEmpty() ? "" : " (" + String.join("; ", left) + ")") + "; pods that fail still lead to"
-                + " onFailure: " + word(spec.failures().onFailure());
+                + (remaining.isEmpty() ? "" : " (" + String.join("; ", remaining) + ")")
+                + "; pods that fail still lead to"
+                + " onFailure: " + optionValue(spec.failures().onFailure());
     }
 
     private String next(String by) {
-        if (goesBack()) {
+        if (rollsBack()) {
             throw new Refused(name + " rolls back (" + tracker.reason() + ") and has no next batch."
                     + " Wait for its end, then release again");
         }
@@ -153,7 +156,7 @@ final class ReleaseCommands {
         if (paused) {
             tracker.resume(by);
         }
-        group.ifPresent(waits -> checks.leaveOut(waits, by));
+        group.ifPresent(nextGroup -> checks.skip(nextGroup, by));
         return name
                 + group.map(waits -> " does not wait for the check of " + RemainingChecks.batch(state, waits))
                         .orElse(" goes on")
@@ -161,17 +164,17 @@ final class ReleaseCommands {
     }
 
     private String rollBack(String by) {
-        if (goesBack()) {
+        if (rollsBack()) {
             return name + " rolls back already: " + tracker.reason();
         }
-        tracker.back(CommandLabel.rollbackReason(Command.ROLL_BACK_NOW, by));
+        tracker.rollBack(CommandLabel.rollbackReason(Command.ROLL_BACK_NOW, by));
         return name
                 + " rolls back in every cluster that it has changed; a hand-over that has begun is finished first, then"
                 + " that cluster rolls back too";
     }
 
     private String abort(String by) {
-        if (goesBack()) {
+        if (rollsBack()) {
             return name + " rolls back already (" + tracker.reason() + "); the run ends when that is done";
         }
         if (spec.failures().onAbort() == OnFailure.PAUSE) {
@@ -181,16 +184,16 @@ final class ReleaseCommands {
                                     .pause()
                                     .filter(p -> p.cause() != PauseReason.Cause.ABORT)
                                     .isPresent()
-                            ? " with it and then resume, as it is " + tracker.pausedFor()
+                            ? " with it and then resume, as it is " + tracker.pauseMessage()
                             : "")
                     + ", or run it again and roll back";
         }
         tracker.abort(by);
-        return name + " was stopped: onAbort is " + word(spec.failures().onAbort());
+        return name + " was stopped: onAbort is " + optionValue(spec.failures().onAbort());
     }
 
     /** Returns the policy as written in a Jenkinsfile. */
-    static String word(OnFailure policy) {
+    static String optionValue(OnFailure policy) {
         return policy.name().toLowerCase(Locale.ROOT);
     }
 }

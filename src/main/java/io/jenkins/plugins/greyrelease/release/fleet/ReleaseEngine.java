@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 
 /** Runs many releases concurrently on the threads of one scheduler. Thread-safe. */
 public final class ReleaseEngine implements Releases {
-    private final ProcessContext engine;
+    private final ProcessContext process;
     private final List<Running> running = new ArrayList<>();
 
     /**
@@ -43,7 +43,7 @@ public final class ReleaseEngine implements Releases {
             Ids ids,
             Extensions extensions,
             String holder) {
-        this.engine = new ProcessContext(
+        this.process = new ProcessContext(
                 fleets,
                 registries,
                 scheduler,
@@ -55,22 +55,22 @@ public final class ReleaseEngine implements Releases {
                 WorkloadStrategies.DEFAULT);
     }
 
-    ReleaseEngine(ProcessContext engine) {
-        this.engine = engine;
+    ReleaseEngine(ProcessContext process) {
+        this.process = process;
     }
 
     /** Returns a copy whose Leases the next process on this machine may take over as soon as this process has died. */
     public ReleaseEngine provenBy(ProcessProof proof) {
         return new ReleaseEngine(new ProcessContext(
-                engine.fleets(),
-                engine.registries(),
-                engine.scheduler(),
-                engine.ids(),
-                engine.informers(),
-                engine.extensions(),
-                engine.holder(),
+                process.fleets(),
+                process.registries(),
+                process.scheduler(),
+                process.ids(),
+                process.informers(),
+                process.extensions(),
+                process.holder(),
                 proof,
-                engine.strategy()));
+                process.strategy()));
     }
 
     /** Uses the built-in extensions. */
@@ -85,47 +85,49 @@ public final class ReleaseEngine implements Releases {
     }
 
     /** A release that this process owns or is about to own. */
-    private record Running(ReleaseLifecycle actor, ReleaseSpec spec, ReleaseOrigin origin) {
+    private record Running(ReleaseLifecycle lifecycle, ReleaseSpec spec, ReleaseOrigin origin) {
 
         /** Whether the requested release is for the same app and shares a cluster with this one. */
-        boolean isInTheWayOf(ReleaseSpec asked) {
-            return spec.app().equals(asked.app())
-                    && spec.namespace().equals(asked.namespace())
-                    && !Collections.disjoint(spec.clusters(), asked.clusters());
+        boolean conflictsWith(ReleaseSpec requested) {
+            return spec.app().equals(requested.app())
+                    && spec.namespace().equals(requested.namespace())
+                    && !Collections.disjoint(spec.clusters(), requested.clusters());
         }
 
         /** Whether the requested release has the same version, clusters, plan and policy. */
-        boolean isSameAs(ReleaseSpec asked) {
-            return PlanBinding.of(spec).hash().equals(PlanBinding.of(asked).hash());
+        boolean isSameAs(ReleaseSpec requested) {
+            return PlanBinding.of(spec).hash().equals(PlanBinding.of(requested).hash());
         }
 
-        String words() {
-            return (actor.id().isEmpty() ? "a release" : "release " + actor.id()) + " of " + spec.app()
+        String describe() {
+            return (lifecycle.id().isEmpty() ? "a release" : "release " + lifecycle.id()) + " of " + spec.app()
                     + " in namespace " + spec.namespace() + " is under way in " + String.join(", ", spec.clusters())
                     + ", "
-                    + origin.words();
+                    + origin.describe();
         }
     }
 
     @Override
     public Release start(ReleaseSpec spec, ReleaseHooks hooks, IfBusy ifBusy) {
-        ReleaseLifecycle actor = new ReleaseLifecycle(engine, spec, hooks);
-        List<Running> before = enter(actor, spec, hooks, ifBusy);
+        ReleaseLifecycle lifecycle = new ReleaseLifecycle(process, spec, hooks);
+        List<Running> conflicts = register(lifecycle, spec, hooks, ifBusy);
         Optional<Running> same =
-                before.stream().filter(each -> each.isSameAs(spec)).findFirst();
-        if (before.isEmpty()) {
-            actor.start(choice(ifBusy));
+                conflicts.stream().filter(each -> each.isSameAs(spec)).findFirst();
+        if (conflicts.isEmpty()) {
+            lifecycle.start(choice(ifBusy));
         } else if (same.isPresent()) {
-            actor.refuse(same.get().words() + ", with this very version and plan. Wait for its end, or roll it back");
+            lifecycle.refuse(
+                    same.get().describe() + ", with this very version and plan. Wait for its end, or roll it back");
         } else if (ifBusy == IfBusy.SUPERSEDE) {
-            before.forEach(each -> each.actor().supersede());
-            CompletableFuture.allOf(
-                            before.stream().map(each -> each.actor().result()).toArray(CompletableFuture<?>[]::new))
-                    .thenRun(() -> actor.start(choice(ifBusy)));
+            conflicts.forEach(each -> each.lifecycle().supersede());
+            CompletableFuture.allOf(conflicts.stream()
+                            .map(each -> each.lifecycle().result())
+                            .toArray(CompletableFuture<?>[]::new))
+                    .thenRun(() -> lifecycle.start(choice(ifBusy)));
         } else {
-            actor.refuse(words(before) + ". Wait for its end, roll it back, or " + OtherRelease.SUPERSEDE);
+            lifecycle.refuse(words(conflicts) + ". Wait for its end, roll it back, or " + OtherRelease.SUPERSEDE);
         }
-        return actor;
+        return lifecycle;
     }
 
     /**
@@ -134,27 +136,27 @@ public final class ReleaseEngine implements Releases {
      * @param like provides the app, namespace and clusters, and how many pods may be missing or extra during the
      *     rollback
      */
-    public Release takeBack(ReleaseSpec like, ReleaseHooks hooks) {
+    public Release rollBack(ReleaseSpec like, ReleaseHooks hooks) {
         return takeBack(like, hooks, IfBusyChoice.TAKE_BACK);
     }
 
     /**
-     * Like {@link #takeBack}, but only in the given clusters, which were excluded from a release that has ended in the
+     * Like {@link #rollBack}, but only in the given clusters, which were excluded from a release that has ended in the
      * others.
      */
-    public Release takeBackThere(ReleaseSpec like, ReleaseHooks hooks) {
+    public Release rollBackExcludedClusters(ReleaseSpec like, ReleaseHooks hooks) {
         return takeBack(like, hooks, IfBusyChoice.TAKE_BACK_THERE);
     }
 
-    private Release takeBack(ReleaseSpec like, ReleaseHooks hooks, IfBusyChoice how) {
-        ReleaseLifecycle actor = new ReleaseLifecycle(engine, like, hooks);
-        List<Running> before = enter(actor, like, hooks, IfBusy.REFUSE);
-        if (before.isEmpty()) {
-            actor.start(how);
+    private Release takeBack(ReleaseSpec like, ReleaseHooks hooks, IfBusyChoice choice) {
+        ReleaseLifecycle lifecycle = new ReleaseLifecycle(process, like, hooks);
+        List<Running> conflicts = register(lifecycle, like, hooks, IfBusy.REFUSE);
+        if (conflicts.isEmpty()) {
+            lifecycle.start(choice);
         } else {
-            actor.refuse(words(before) + "; roll that one back");
+            lifecycle.refuse(words(conflicts) + "; roll that one back");
         }
-        return actor;
+        return lifecycle;
     }
 
     /**
@@ -162,23 +164,25 @@ public final class ReleaseEngine implements Releases {
      *
      * @return the conflicting releases: those of the same app that share a cluster with it
      */
-    private List<Running> enter(ReleaseLifecycle actor, ReleaseSpec spec, ReleaseHooks hooks, IfBusy ifBusy) {
-        Running mine = new Running(
-                actor, spec, new ReleaseOrigin(hooks.by(), engine.scheduler().now()));
+    private List<Running> register(ReleaseLifecycle lifecycle, ReleaseSpec spec, ReleaseHooks hooks, IfBusy ifBusy) {
+        Running entry = new Running(
+                lifecycle,
+                spec,
+                new ReleaseOrigin(hooks.by(), process.scheduler().now()));
         synchronized (running) {
-            List<Running> before =
-                    running.stream().filter(each -> each.isInTheWayOf(spec)).toList();
-            boolean same = before.stream().anyMatch(each -> each.isSameAs(spec));
-            if (before.isEmpty() || ifBusy == IfBusy.SUPERSEDE && !same) {
-                running.add(mine);
-                actor.result().thenRun(() -> forget(mine));
+            List<Running> conflicts =
+                    running.stream().filter(each -> each.conflictsWith(spec)).toList();
+            boolean same = conflicts.stream().anyMatch(each -> each.isSameAs(spec));
+            if (conflicts.isEmpty() || ifBusy == IfBusy.SUPERSEDE && !same) {
+                running.add(entry);
+                lifecycle.result().thenRun(() -> forget(entry));
             }
-            return before;
+            return conflicts;
         }
     }
 
-    private static String words(List<Running> before) {
-        return before.stream().map(Running::words).collect(Collectors.joining("; "));
+    private static String words(List<Running> conflicts) {
+        return conflicts.stream().map(Running::describe).collect(Collectors.joining("; "));
     }
 
     /** Returns the number of releases in progress. */

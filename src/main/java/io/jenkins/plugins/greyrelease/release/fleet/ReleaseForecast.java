@@ -47,7 +47,7 @@ import java.util.stream.Stream;
  */
 public record ReleaseForecast(
         Optional<Plan> plan,
-        String underWay,
+        String resumedRelease,
         List<String> remarks,
         List<String> fromElsewhere,
         List<String> unproven,
@@ -71,7 +71,7 @@ public record ReleaseForecast(
      */
     public static CompletableFuture<ReleaseForecast> of(
             Fleet fleet, Registries registries, ReleaseSpec spec, Scheduler scheduler, Ids ids, Extensions extensions) {
-        ProcessContext engine = new ProcessContext(
+        ProcessContext process = new ProcessContext(
                 () -> fleet,
                 () -> registries,
                 scheduler,
@@ -81,13 +81,13 @@ public record ReleaseForecast(
                 "plan",
                 ProcessProof.NONE,
                 WorkloadStrategies.DEFAULT);
-        return new ReleaseStart(engine, spec, ids.next(5), false).open().thenCompose(result -> {
+        return new ReleaseStart(process, spec, ids.next(5), false).open().thenCompose(result -> {
             if (!(result instanceof ReleaseStart.Result.Missed missed)) {
                 return withConfig(result);
             }
             String remark = String.join(", ", missed.clusters()) + ": what is left there of release " + missed.release()
                     + ", which ended without it, is rolled back first; then it gets the same";
-            return new ReleaseStart(engine, spec.without(missed.clusters()), ids.next(5), false)
+            return new ReleaseStart(process, spec.without(missed.clusters()), ids.next(5), false)
                     .open()
                     .thenCompose(ReleaseForecast::withConfig)
                     .thenApply(others -> others.with(List.of(remark)));
@@ -97,17 +97,18 @@ public record ReleaseForecast(
     /** Builds the forecast, including the changed lines of the configuration. */
     private static CompletableFuture<ReleaseForecast> withConfig(ReleaseStart.Result result) {
         return result instanceof ReleaseStart.Result.Open open
-                ? ConfigChanges.of(open.state().spec(), open.places().values()).thenApply(lines -> of(result)
-                        .with(lines.stream()
-                                .map(line -> "new configuration: " + line)
-                                .toList()))
+                ? ConfigChanges.of(open.state().spec(), open.contexts().values())
+                        .thenApply(lines -> of(result)
+                                .with(lines.stream()
+                                        .map(line -> "new configuration: " + line)
+                                        .toList()))
                 : CompletableFuture.completedFuture(of(result));
     }
 
     private ReleaseForecast with(List<String> first) {
         return new ReleaseForecast(
                 plan,
-                underWay,
+                resumedRelease,
                 Stream.concat(first.stream(), remarks.stream()).toList(),
                 fromElsewhere,
                 unproven,
@@ -120,8 +121,8 @@ public record ReleaseForecast(
 
     private static ReleaseForecast of(ReleaseStart.Result result) {
         if (result instanceof ReleaseStart.Result.Open open) {
-            List<String> already = open.places().values().stream()
-                    .filter(RolloutContext::already)
+            List<String> already = open.contexts().values().stream()
+                    .filter(RolloutContext::alreadyReleased)
                     .map(RolloutContext::name)
                     .toList();
             return new ReleaseForecast(
@@ -130,18 +131,18 @@ public record ReleaseForecast(
                     remarks(open),
                     open.attached()
                             ? List.of()
-                            : ImageChanges.fromElsewhere(open.places().values()),
-                    open.places().values().stream()
-                            .flatMap(place -> place.unproven().stream().map(text -> place.name() + ": " + text))
+                            : ImageChanges.fromElsewhere(open.contexts().values()),
+                    open.contexts().values().stream()
+                            .flatMap(context -> context.unproven().stream().map(text -> context.name() + ": " + text))
                             .toList(),
-                    RemainingChecks.words(open.state()),
+                    RemainingChecks.describe(open.state()),
                     already,
                     List.of(),
                     true,
                     running(open));
         }
-        if (result instanceof ReleaseStart.Result.Refused no) {
-            return refused(no.problems(), true);
+        if (result instanceof ReleaseStart.Result.Refused rejection) {
+            return refused(rejection.problems(), true);
         }
         return result instanceof ReleaseStart.Result.Busy busy
                 ? refused(busy.problems(), true)
@@ -151,9 +152,12 @@ public record ReleaseForecast(
     /** Returns the version that each cluster runs when a release is opened. */
     public static Map<String, RunningVersion> running(ReleaseStart.Result.Open open) {
         Map<String, RunningVersion> running = new TreeMap<>();
-        open.places().forEach((name, place) -> (place.already() ? place.fresh() : place.old())
-                .ifPresent(template -> running.put(
-                        name, new RunningVersion(PodImages.of(template), TemplateHash.of(template), place.routes()))));
+        open.contexts()
+                .forEach((name, context) -> (context.alreadyReleased() ? context.newTemplate() : context.oldTemplate())
+                        .ifPresent(template -> running.put(
+                                name,
+                                new RunningVersion(
+                                        PodImages.of(template), TemplateHash.of(template), context.routes()))));
         return running;
     }
 
@@ -163,7 +167,7 @@ public record ReleaseForecast(
         Stream<String> chosen = spec.change() instanceof ReleaseSpec.Change.Earlier
                 ? Stream.of(PlanBinding.change(spec.change()), open.nothing()).filter(text -> !text.isEmpty())
                 : Stream.empty();
-        return Stream.concat(chosen, ReleaseRemarks.of(spec, open.places().values()).stream())
+        return Stream.concat(chosen, ReleaseRemarks.of(spec, open.contexts().values()).stream())
                 .toList();
     }
 

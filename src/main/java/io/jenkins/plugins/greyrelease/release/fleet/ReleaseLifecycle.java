@@ -40,41 +40,41 @@ import java.util.concurrent.CompletableFuture;
 
 /** One release from preflight to its end. All work runs on the release's own serial executor, and no thread blocks. */
 final class ReleaseLifecycle implements Release {
-    private final ProcessContext engine;
+    private final ProcessContext process;
     private final ReleaseSpec spec;
     private final ReleaseLog log;
     private final EventPublisher publisher;
     private final ReleaseHooks hooks;
     private final SerialExecutor serial;
     private final CompletableFuture<ReleaseResult> result = new CompletableFuture<>();
-    private final PendingCommands early;
+    private final PendingCommands pendingCommands;
     private final RunningRelease.Parts parts;
     private final ReleaseOpener opener;
     private IfBusyChoice opening = IfBusyChoice.REFUSE;
     /** The reason for the rollback, kept in case the release is reopened. */
     private Message reason = Message.NONE;
     /** The cluster-excluding commands for which the release has already been reopened. */
-    private final Set<String> leavings = new HashSet<>();
+    private final Set<String> handledExclusions = new HashSet<>();
 
     private boolean superseded;
     private volatile String id = "";
     private volatile RunningRelease running;
     /** The clusters as they were when the release started or resumed. */
-    private volatile Collection<RolloutContext> places = List.of();
+    private volatile Collection<RolloutContext> contexts = List.of();
 
     private volatile CompletableFuture<List<String>> config = CompletableFuture.completedFuture(List.of());
 
-    ReleaseLifecycle(ProcessContext engine, ReleaseSpec spec, ReleaseHooks hooks) {
-        this.engine = engine;
+    ReleaseLifecycle(ProcessContext process, ReleaseSpec spec, ReleaseHooks hooks) {
+        this.process = process;
         this.spec = spec;
         this.hooks = hooks;
         this.log = new ReleaseLog(spec, hooks.by());
-        this.publisher =
-                new EventPublisher(engine.scheduler(), hooks, log, spec.change() instanceof ReleaseSpec.Change.Earlier);
-        this.early = new PendingCommands(spec.app());
-        this.serial = new SerialExecutor(engine.scheduler(), this::broken);
-        this.parts = new RunningRelease.Parts(engine, serial, publisher, hooks, new Reopening());
-        this.opener = new ReleaseOpener(spec, parts, serial, early, new Beginning());
+        this.publisher = new EventPublisher(
+                process.scheduler(), hooks, log, spec.change() instanceof ReleaseSpec.Change.Earlier);
+        this.pendingCommands = new PendingCommands(spec.app());
+        this.serial = new SerialExecutor(process.scheduler(), this::onUnexpectedError);
+        this.parts = new RunningRelease.Parts(process, serial, publisher, hooks, new Reopening());
+        this.opener = new ReleaseOpener(spec, parts, serial, pendingCommands, new Beginning());
     }
 
     /** Starts the release. Call only once. */
@@ -83,8 +83,8 @@ final class ReleaseLifecycle implements Release {
     }
 
     /** Rejects the release before anything is changed. */
-    void refuse(String why) {
-        serial.execute(() -> ended(Outcome.REFUSED, Message.plain(why)));
+    void refuse(String message) {
+        serial.execute(() -> ended(Outcome.REFUSED, Message.plain(message)));
     }
 
     /** Whether this rollback was rejected because its release is no longer in progress. */
@@ -98,7 +98,7 @@ final class ReleaseLifecycle implements Release {
             superseded = true;
             command(Command.ROLL_BACK_NOW, "a newer release").whenComplete((answer, failure) -> {
                 if (failure != null) {
-                    publisher.say(Kind.PAUSED, "cannot be superseded now: " + failure.getMessage());
+                    publisher.publish(Kind.PAUSED, "cannot be superseded now: " + failure.getMessage());
                 }
             });
         });
@@ -123,7 +123,7 @@ final class ReleaseLifecycle implements Release {
             } else if (running != null) {
                 running.command(command, by, answer);
             } else {
-                early.take(
+                pendingCommands.accept(
                         new PendingCommands.Given(command, by), opener.other().isPresent(), answer);
             }
         });
@@ -171,7 +171,7 @@ final class ReleaseLifecycle implements Release {
 
     @Override
     public List<Message> changes() {
-        return TemplateChanges.of(spec.app(), places);
+        return TemplateChanges.of(spec.app(), contexts);
     }
 
     @Override
@@ -181,28 +181,28 @@ final class ReleaseLifecycle implements Release {
 
     @Override
     public List<String> patchedLines() {
-        return ReleaseRemarks.patched(spec, places);
+        return ReleaseRemarks.patched(spec, contexts);
     }
 
     @Override
     public List<String> images() {
-        return ImageChanges.of(spec.app(), places);
+        return ImageChanges.of(spec.app(), contexts);
     }
 
     @Override
     public Map<String, ImageChange> imagesByCluster() {
-        return ImageChanges.byCluster(places);
+        return ImageChanges.byCluster(contexts);
     }
 
     @Override
     public List<String> checksLeft() {
-        RunningRelease under = running;
-        return under == null || result.isDone() ? List.of() : under.checksLeft();
+        RunningRelease current = running;
+        return current == null || result.isDone() ? List.of() : current.checksLeft();
     }
 
     @Override
     public List<String> notApplied() {
-        return ReleaseRemarks.notApplied(places);
+        return ReleaseRemarks.notApplied(contexts);
     }
 
     @Override
@@ -212,12 +212,12 @@ final class ReleaseLifecycle implements Release {
 
     @Override
     public String status() {
-        RunningRelease under = running;
+        RunningRelease current = running;
         if (result.isDone()) {
             return "ended";
         }
-        if (under != null) {
-            return under.status();
+        if (current != null) {
+            return current.status();
         }
         return opener.other()
                 .map(before -> "rolls the release before it back\n" + before.status())
@@ -226,10 +226,10 @@ final class ReleaseLifecycle implements Release {
 
     @Override
     public ReleaseStatus picture() {
-        RunningRelease under = running;
+        RunningRelease current = running;
         boolean over = result.isDone();
-        ReleaseStatus now = under != null
-                ? under.picture()
+        ReleaseStatus now = current != null
+                ? current.picture()
                 : StatusReports.before(
                         spec,
                         Course.PREFLIGHT,
@@ -248,8 +248,9 @@ final class ReleaseLifecycle implements Release {
     public CompletableFuture<Void> detach() {
         CompletableFuture<Void> done = new CompletableFuture<>();
         serial.execute(() -> {
-            publisher.hurry();
-            CompletableFuture<Void> given = running == null ? CompletableFuture.completedFuture(null) : running.letGo();
+            publisher.startFlush();
+            CompletableFuture<Void> given =
+                    running == null ? CompletableFuture.completedFuture(null) : running.detachAndReleaseLeases();
             CompletableFuture<Void> before = opener.close();
             ended(Outcome.OPEN, Message.plain("this process stops driving it; run it again to go on"));
             CompletableFuture.allOf(given, before).thenRun(() -> done.complete(null));
@@ -266,9 +267,10 @@ final class ReleaseLifecycle implements Release {
 
         @Override
         public void begin(ReleaseStart.Result.Open open, IfBusyChoice choice) {
-            if (early.stopped() && !open.attached()) {
-                refuse(Message.of("status.stopped-early", "stopped by {0} before anything was changed", early.by()));
-            } else if (!id.isEmpty() && !open.release().equals(id) && !over(open)) {
+            if (pendingCommands.stopped() && !open.attached()) {
+                refuse(Message.of(
+                        "status.stopped-early", "stopped by {0} before anything was changed", pendingCommands.by()));
+            } else if (!id.isEmpty() && !open.release().equals(id) && !hasEnded(open)) {
                 ended(
                         Outcome.OPEN,
                         Message.plain("release " + id + " is not under way any more: somebody else has ended it"));
@@ -286,61 +288,66 @@ final class ReleaseLifecycle implements Release {
         }
 
         /** Whether the release has ended in all clusters that are not excluded. */
-        private boolean over(ReleaseStart.Result.Open open) {
-            return open.places().values().stream().allMatch(RolloutContext::already);
+        private boolean hasEnded(ReleaseStart.Result.Open open) {
+            return open.contexts().values().stream().allMatch(RolloutContext::alreadyReleased);
         }
 
         @Override
-        public void refuse(Message why) {
+        public void refuse(Message message) {
             // A release that has started cannot end as rejected.
-            ended(id.isEmpty() ? Outcome.REFUSED : Outcome.OPEN, why);
+            ended(id.isEmpty() ? Outcome.REFUSED : Outcome.OPEN, message);
         }
     }
 
     private void running(ReleaseStart.Result.Open open, IfBusyChoice choice) {
         opening = choice;
         id = open.release();
-        log.named(id);
-        places = open.places().values();
-        config = ConfigChanges.of(spec, places);
+        log.setReleaseId(id);
+        contexts = open.contexts().values();
+        config = ConfigChanges.of(spec, contexts);
         FleetState state = open.state();
-        boolean waits = early.waits() && state.intent() != Intent.BACK;
+        boolean pauseRequested = pendingCommands.isPauseRequested() && state.intent() != Intent.BACK;
         running = new RunningRelease(
-                (waits ? open.with(state.paused(new PauseReason(PauseReason.Cause.PERSON, early.by()))) : open)
-                        .because(reason),
+                (pauseRequested
+                                ? open.with(
+                                        state.paused(new PauseReason(PauseReason.Cause.PERSON, pendingCommands.by())))
+                                : open)
+                        .withRollbackReason(reason),
                 parts,
                 end -> result.complete(opener.withAbandoned(
                         superseded && end.outcome() == Outcome.ROLLED_BACK ? end.superseded() : end)));
-        running.begin();
-        early.stop().ifPresent(given -> running.command(given.command(), given.by(), new CompletableFuture<>()));
+        running.start();
+        pendingCommands
+                .stop()
+                .ifPresent(given -> running.command(given.command(), given.by(), new CompletableFuture<>()));
     }
 
     /** Detaches from the clusters and reopens the release, the same way as another process would resume it. */
     private final class Reopening implements ReleaseReopening {
         @Override
-        public void answers(String cluster) {
-            anew(Kind.REACHABLE, "cluster " + cluster + " answers again: it rolls back too");
+        public void onReachable(String cluster) {
+            reopen(Kind.REACHABLE, "cluster " + cluster + " answers again: it rolls back too");
         }
 
         @Override
-        public boolean leavesOut(Cluster in, String order) {
-            boolean first = leavings.add(order);
+        public boolean onExclusion(Cluster in, String commandLabel) {
+            boolean first = handledExclusions.add(commandLabel);
             if (first) {
                 ExcludedCluster.in(in, spec.namespace(), spec.app())
-                        .thenAccept(opener::leaveOut)
+                        .thenAccept(opener::exclude)
                         .whenComplete((done, failure) -> serial.execute(
-                                () -> anew(Kind.ASKED, "clusters are left out: the others are looked at again")));
+                                () -> reopen(Kind.ASKED, "clusters are left out: the others are looked at again")));
             }
             return first;
         }
 
-        private void anew(Kind kind, String why) {
-            publisher.say(kind, why);
+        private void reopen(Kind kind, String message) {
+            publisher.publish(kind, message);
             RunningRelease before = running;
             reason = before.reason();
             running = null;
-            before.makeWay();
-            publisher.anew();
+            before.detachForReopening();
+            publisher.reset();
             opener.open(opening);
         }
     }
@@ -350,7 +357,7 @@ final class ReleaseLifecycle implements Release {
             return;
         }
         if (running != null) {
-            log.left(reason.text());
+            log.detached(reason.text());
             result.complete(running.result(outcome, reason));
             return;
         }
@@ -372,8 +379,8 @@ final class ReleaseLifecycle implements Release {
      * Ends the release after a bug in this program. Nothing more is written; a new run resumes from the clusters'
      * labels.
      */
-    private void broken(RuntimeException error) {
-        log.broken(error);
+    private void onUnexpectedError(RuntimeException error) {
+        log.unexpectedError(error);
         opener.close();
         if (running != null) {
             running.detach();

@@ -18,17 +18,17 @@ import java.util.logging.Level;
  */
 final class ReleaseLog {
     private static final AdminLog LOG = new AdminLog(ReleaseLog.class);
-    private static final int NAMED = 5;
-    private static final String ELSEWHERE = " (see the log of the run for its message)";
+    private static final int MAX_NAMED_CLUSTERS = 5;
+    private static final String SEE_RUN_LOG = " (see the log of the run for its message)";
 
     private final ReleaseSpec spec;
     private final String by;
-    /** The messages passed to {@link #leaveOut}, longest first because one may be a prefix of another. */
+    /** The messages passed to {@link #redact}, longest first because one may be a prefix of another. */
     private final List<Message> failures = new ArrayList<>();
 
     private String release = "";
     /** The last message about a cluster becoming unreachable or reachable. */
-    private String silence = "";
+    private String lastReachabilityMessage = "";
 
     /** @param by the requester of the release; empty if unknown */
     ReleaseLog(ReleaseSpec spec, String by) {
@@ -36,12 +36,12 @@ final class ReleaseLog {
         this.by = by;
     }
 
-    void named(String id) {
+    void setReleaseId(String id) {
         release = id;
     }
 
     /** Adds a message with the code {@code release.check-failed}, whose last argument must not be logged. */
-    void leaveOut(Message failure) {
+    void redact(Message failure) {
         if (!failures.contains(failure)) {
             failures.add(failure);
             failures.sort(Comparator.comparingInt(each -> -each.text().length()));
@@ -49,23 +49,23 @@ final class ReleaseLog {
     }
 
     void event(ReleaseEvent event) {
-        boolean known = event.text().equals(silence);
+        boolean repeated = event.text().equals(lastReachabilityMessage);
         if (event.kind() == Kind.UNREACHABLE || event.kind() == Kind.REACHABLE) {
-            silence = event.text();
+            lastReachabilityMessage = event.text();
         }
         // The same event repeats with each attempt while a cluster is down.
-        Level level = known ? Level.FINE : level(event.kind());
-        LOG.line(level, () -> place(event.cluster().orElseGet(this::clusters)) + words(event));
+        Level level = repeated ? Level.FINE : level(event.kind());
+        LOG.line(level, () -> prefix(event.cluster().orElseGet(this::clusters)) + describe(event));
     }
 
     /** Logs that this process has stopped running the release. */
-    void left(String why) {
-        LOG.line(Level.INFO, () -> place(clusters()) + "left open: " + withoutVerdicts(why));
+    void detached(String reason) {
+        LOG.line(Level.INFO, () -> prefix(clusters()) + "left open: " + withoutVerdicts(reason));
     }
 
     /** Logs a bug in this program that stopped the release. */
-    void broken(RuntimeException error) {
-        LOG.defect(error, () -> place(clusters()) + "an error in the program stopped it; please report this");
+    void unexpectedError(RuntimeException error) {
+        LOG.defect(error, () -> prefix(clusters()) + "an error in the program stopped it; please report this");
     }
 
     private static Level level(Kind kind) {
@@ -77,10 +77,10 @@ final class ReleaseLog {
         };
     }
 
-    private String words(ReleaseEvent event) {
+    private String describe(ReleaseEvent event) {
         if (event.kind() == Kind.CHECK_FAILED
                 && failures.stream().anyMatch(each -> each.arg(2).equals(event.message()))) {
-            return "the check of batch " + event.batch() + " failed" + ELSEWHERE;
+            return "the check of batch " + event.batch() + " failed" + SEE_RUN_LOG;
         }
         if (event.kind() == Kind.STARTED || event.kind() == Kind.ATTACHED) {
             // Omit the plan, which may be long.
@@ -94,19 +94,20 @@ final class ReleaseLog {
         String clean = text;
         for (Message each : failures) {
             clean = clean.replace(
-                    each.text(), "check of batch " + each.arg(0) + " in " + each.arg(1) + " failed" + ELSEWHERE);
+                    each.text(), "check of batch " + each.arg(0) + " in " + each.arg(1) + " failed" + SEE_RUN_LOG);
         }
         return clean;
     }
 
-    private String place(String clusters) {
-        return AdminLog.place(clusters, spec.namespace(), spec.app(), release);
+    private String prefix(String clusters) {
+        return AdminLog.prefix(clusters, spec.namespace(), spec.app(), release);
     }
 
     private String clusters() {
         List<String> all = spec.clusters();
-        return all.size() <= NAMED
+        return all.size() <= MAX_NAMED_CLUSTERS
                 ? String.join(", ", all)
-                : String.join(", ", all.subList(0, NAMED)) + " and " + (all.size() - NAMED) + " more";
+                : String.join(", ", all.subList(0, MAX_NAMED_CLUSTERS)) + " and " + (all.size() - MAX_NAMED_CLUSTERS)
+                        + " more";
     }
 }

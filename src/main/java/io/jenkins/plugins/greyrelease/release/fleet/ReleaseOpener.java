@@ -35,24 +35,24 @@ import java.util.concurrent.ConcurrentSkipListSet;
  */
 final class ReleaseOpener {
     /** Allows ten minutes of retries for unreachable clusters before a release has started. */
-    private static final int MOST_OPENINGS = 20;
+    private static final int MAX_ATTEMPTS = 20;
     /** How long a rollback waits before its final retry of unreachable clusters. */
-    private static final Duration SOON = Duration.ofSeconds(10);
+    private static final Duration ROLLBACK_RETRY_DELAY = Duration.ofSeconds(10);
 
-    private final ProcessContext engine;
+    private final ProcessContext process;
     private final ReleaseSpec spec;
     private final ReleaseHooks hooks;
     private final EventPublisher publisher;
     private final SerialExecutor serial;
-    private final PendingCommands early;
-    private final Door door;
+    private final PendingCommands pendingCommands;
+    private final Door callback;
     private final Set<String> without = new ConcurrentSkipListSet<>();
     /** Clusters that the release stopped waiting for, with the consequence for each. */
     private final Map<String, String> abandoned = new TreeMap<>();
     /** The last logged reason why the release could not be opened. */
-    private String told = "";
+    private String reportedProblems = "";
 
-    private int opened;
+    private int attempts;
     private boolean closed;
     /** Whether the release to roll back was no longer in progress. */
     private volatile boolean gone;
@@ -68,22 +68,26 @@ final class ReleaseOpener {
         void begin(ReleaseStart.Result.Open open, IfBusyChoice choice);
 
         /** The release may not start. */
-        void refuse(Message why);
+        void refuse(Message reason);
 
-        default void refuse(String why) {
-            refuse(Message.plain(why));
+        default void refuse(String reason) {
+            refuse(Message.plain(reason));
         }
     }
 
     ReleaseOpener(
-            ReleaseSpec spec, RunningRelease.Parts parts, SerialExecutor serial, PendingCommands early, Door door) {
-        this.engine = parts.engine();
+            ReleaseSpec spec,
+            RunningRelease.Parts parts,
+            SerialExecutor serial,
+            PendingCommands pendingCommands,
+            Door callback) {
+        this.process = parts.process();
         this.spec = spec;
         this.hooks = parts.hooks();
         this.publisher = parts.publisher();
         this.serial = serial;
-        this.early = early;
-        this.door = door;
+        this.pendingCommands = pendingCommands;
+        this.callback = callback;
     }
 
     /** Returns the conflicting release that is being rolled back first, if any. */
@@ -100,8 +104,8 @@ final class ReleaseOpener {
     ReleaseResult withAbandoned(ReleaseResult result) {
         Map<String, ReleaseResult.ClusterResult> clusters = new LinkedHashMap<>();
         result.clusters().forEach(each -> clusters.put(each.cluster(), each));
-        abandoned.forEach((cluster, why) -> clusters.putIfAbsent(
-                cluster, new ReleaseResult.ClusterResult(cluster, ReleaseResult.Ended.UNREACHABLE, 0, why)));
+        abandoned.forEach((cluster, reason) -> clusters.putIfAbsent(
+                cluster, new ReleaseResult.ClusterResult(cluster, ReleaseResult.Ended.UNREACHABLE, 0, reason)));
         return new ReleaseResult(
                 result.release(),
                 result.outcome(),
@@ -118,30 +122,30 @@ final class ReleaseOpener {
     }
 
     /** Excludes these clusters from all further attempts. */
-    void leaveOut(List<ExcludedCluster> clusters) {
+    void exclude(List<ExcludedCluster> clusters) {
         clusters.stream().map(ExcludedCluster::cluster).forEach(without::add);
     }
 
     /** Runs preflight in all clusters and acts on the result. */
     void open(IfBusyChoice choice) {
-        CompletableFuture<ReleaseStart.Result> opening = takesBack(choice)
-                ? new SupersededRelease(engine, spec, choice == IfBusyChoice.TAKE_BACK_THERE)
+        CompletableFuture<ReleaseStart.Result> opening = isRollback(choice)
+                ? new SupersededRelease(process, spec, choice == IfBusyChoice.TAKE_BACK_THERE)
                         .find()
                         .thenApply(found -> found.orElseGet(() -> new ReleaseStart.Result.Gone()))
-                : new ReleaseStart(engine, spec.without(without), engine.ids().next(5), door.hasBegun()).open();
+                : new ReleaseStart(process, spec.without(without), process.ids().next(5), callback.hasBegun()).open();
         opening.whenComplete((result, failure) -> serial.execute(() -> {
             if (closed) {
                 return;
             }
             if (failure != null) {
-                door.refuse(KubeCalls.cause("", "preflight", failure).getMessage());
+                callback.refuse(KubeCalls.cause("", "preflight", failure).getMessage());
             } else {
                 opened(result, choice);
             }
         }));
     }
 
-    private static boolean takesBack(IfBusyChoice choice) {
+    private static boolean isRollback(IfBusyChoice choice) {
         return choice == IfBusyChoice.TAKE_BACK || choice == IfBusyChoice.TAKE_BACK_THERE;
     }
 
@@ -152,25 +156,25 @@ final class ReleaseOpener {
             gone = true;
             refused(Message.plain("no release of the app is under way any more"));
         } else if (result instanceof ReleaseStart.Result.Unanswered unanswered) {
-            again(unanswered, choice);
+            retry(unanswered, choice);
         } else if (result instanceof ReleaseStart.Result.Missed missed) {
-            publisher.say(
+            publisher.publish(
                     Kind.SUPERSEDING,
                     String.join(", ", missed.clusters()) + ": what is left there of release " + missed.release()
                             + ", which ended without it, is rolled back first");
-            takeBack(missed.release(), spec.in(missed.clusters()), IfBusyChoice.TAKE_BACK_THERE, choice);
+            rollBackOther(missed.release(), spec.in(missed.clusters()), IfBusyChoice.TAKE_BACK_THERE, choice);
         } else if (result instanceof ReleaseStart.Result.Busy busy) {
-            if (choice == IfBusyChoice.SUPERSEDE && !early.stopped()) {
-                publisher.say(
+            if (choice == IfBusyChoice.SUPERSEDE && !pendingCommands.stopped()) {
+                publisher.publish(
                         Kind.SUPERSEDING,
                         "release " + busy.release() + " of " + spec.app()
                                 + " is under way; it is superseded: rolled back first");
-                takeBack(busy.release(), spec, IfBusyChoice.TAKE_BACK, choice);
+                rollBackOther(busy.release(), spec, IfBusyChoice.TAKE_BACK, choice);
             } else {
-                door.refuse(Message.lines(busy.problems()));
+                callback.refuse(Message.lines(busy.problems()));
             }
         } else {
-            door.begin((ReleaseStart.Result.Open) result, choice);
+            callback.begin((ReleaseStart.Result.Open) result, choice);
         }
     }
 
@@ -178,76 +182,79 @@ final class ReleaseOpener {
      * Rejects the release, but first deletes the Leases of a process that died before changing anything. Nothing else
      * would clean them up.
      */
-    private void refused(Message why) {
-        LeaseCleanup.sweep(spec, engine, serial)
-                .whenComplete((done, failure) -> serial.execute(() -> door.refuse(why)));
+    private void refused(Message reason) {
+        LeaseCleanup.sweep(spec, process, serial)
+                .whenComplete((done, failure) -> serial.execute(() -> callback.refuse(reason)));
     }
 
     /**
      * Schedules a retry. A release in progress is retried indefinitely, and one that has not started only
-     * {@link #MOST_OPENINGS} times. A rollback starts after the second attempt, without the unreachable clusters.
+     * {@link #MAX_ATTEMPTS} times. A rollback starts after the second attempt, without the unreachable clusters.
      */
-    private void again(ReleaseStart.Result.Unanswered unanswered, IfBusyChoice choice) {
+    private void retry(ReleaseStart.Result.Unanswered unanswered, IfBusyChoice choice) {
         String problems = Message.list(unanswered.problems()).text();
-        if (early.stopped() && !unanswered.underWay()) {
-            door.refuse(Message.of("status.stopped-early", "stopped by {0} before anything was changed", early.by()));
+        if (pendingCommands.stopped() && !unanswered.inProgress()) {
+            callback.refuse(Message.of(
+                    "status.stopped-early", "stopped by {0} before anything was changed", pendingCommands.by()));
             return;
         }
-        if (!unanswered.underWay() && ++opened >= MOST_OPENINGS) {
+        if (!unanswered.inProgress() && ++attempts >= MAX_ATTEMPTS) {
             unanswered.clusters().forEach(cluster -> abandoned.put(cluster, "the release did not start"));
             refused(Message.plain(
-                    "asked " + MOST_OPENINGS + " times, and a cluster still does not answer as it should: " + problems
+                    "asked " + MAX_ATTEMPTS + " times, and a cluster still does not answer as it should: " + problems
                             + ". This run has changed nothing. Mend the cluster or leave it out, then run again; a release"
                             + " that an earlier run has left there then goes on"));
             return;
         }
-        boolean returns = spec.change() instanceof Change.Earlier
-                && !unanswered.underWay()
+        boolean isRollback = spec.change() instanceof Change.Earlier
+                && !unanswered.inProgress()
                 && !unanswered.clusters().isEmpty();
-        if (returns && opened > 1) {
+        if (isRollback && attempts > 1) {
             without.addAll(unanswered.clusters());
             unanswered.clusters().forEach(cluster -> abandoned.put(cluster, "it was not rolled back"));
-            publisher.say(
+            publisher.publish(
                     Kind.WARNING,
                     "the rollback begins without " + String.join(", ", unanswered.clusters()) + ": " + problems
                             + ". The next release of " + spec.app() + " brings it along");
             open(choice);
             return;
         }
-        Duration pause = returns ? SOON : ClusterReachability.PATIENCE;
-        if (!problems.equals(told)) {
-            told = problems;
-            publisher.say(
+        Duration pause = isRollback ? ROLLBACK_RETRY_DELAY : ClusterReachability.UNREACHABLE_THRESHOLD;
+        if (!problems.equals(reportedProblems)) {
+            reportedProblems = problems;
+            publisher.publish(
                     Kind.UNREACHABLE,
                     "release of " + spec.app()
                             + " cannot begin or go on yet, not every cluster answers; tried again every "
                             + pause.toSeconds() + " s: " + problems);
         }
-        engine.scheduler().after(pause, () -> serial.execute(() -> open(choice)));
+        process.scheduler().after(pause, () -> serial.execute(() -> open(choice)));
     }
 
     /** Rolls back another release of the app that this process does not own, and then starts this release. */
-    private void takeBack(String release, ReleaseSpec there, IfBusyChoice how, IfBusyChoice then) {
-        ReleaseLifecycle before = new ReleaseLifecycle(engine, there, new SupersededHooks(hooks));
+    private void rollBackOther(
+            String release, ReleaseSpec rollbackSpec, IfBusyChoice rollbackChoice, IfBusyChoice nextChoice) {
+        ReleaseLifecycle before = new ReleaseLifecycle(process, rollbackSpec, new SupersededHooks(hooks));
         other = before;
-        CompletableFuture<Optional<String>> asked = how == IfBusyChoice.TAKE_BACK
-                ? new SupersededRelease(engine, there, false).askBack(release)
+        CompletableFuture<Optional<String>> rollbackRequest = rollbackChoice == IfBusyChoice.TAKE_BACK
+                ? new SupersededRelease(process, rollbackSpec, false).requestRollback(release)
                 : CompletableFuture.completedFuture(Optional.empty());
-        asked.exceptionally(failure -> Optional.of(Causes.words(failure)))
-                .thenAccept(why -> why.ifPresentOrElse(before::refuse, () -> before.start(how)));
+        rollbackRequest
+                .exceptionally(failure -> Optional.of(Causes.describe(failure)))
+                .thenAccept(reason -> reason.ifPresentOrElse(before::refuse, () -> before.start(rollbackChoice)));
         before.result()
                 .thenAccept(end -> serial.execute(() -> {
                     other = null;
                     if (closed) {
                         return;
                     }
-                    if (early.stopped()) {
-                        door.refuse("stopped by " + early.by() + " before it began");
+                    if (pendingCommands.stopped()) {
+                        callback.refuse("stopped by " + pendingCommands.by() + " before it began");
                     } else if (end.outcome() == Outcome.ROLLED_BACK
                             || end.outcome() == Outcome.REFUSED && before.gone()) {
-                        open(then);
+                        open(nextChoice);
                     } else {
-                        door.refuse("release " + release + " could not be rolled back: " + end.reason());
+                        callback.refuse("release " + release + " could not be rolled back: " + end.reason());
                     }
                 }));
     }

@@ -37,29 +37,29 @@ final class ReleaseReports {
             Map<String, ClusterRollout> rollouts,
             Message reason) {
         FleetState state = tracker.state();
-        List<ClusterResult> clusters = state.standings().values().stream()
-                .map(standing ->
-                        cluster(standing, rollouts.get(standing.cluster()), tracker.standsFor(standing.cluster())))
+        List<ClusterResult> clusters = state.progressByCluster().values().stream()
+                .map(progress ->
+                        cluster(progress, rollouts.get(progress.cluster()), tracker.blockingReason(progress.cluster())))
                 .toList();
         return new ReleaseResult(
                 release, outcome, image(state.spec(), rollouts), state.plan().hash(), clusters, reason);
     }
 
-    private static ClusterResult cluster(RolloutProgress standing, ClusterRollout rollout, Message standsFor) {
+    private static ClusterResult cluster(RolloutProgress progress, ClusterRollout rollout, Message blockingReason) {
         Ended ended =
-                switch (standing.stage()) {
+                switch (progress.stage()) {
                     case NEW -> Ended.NEW;
                     case OLD -> Ended.OLD;
                     case UNTOUCHED -> Ended.UNTOUCHED;
                     case RESERVED, FORWARD, PROMOTING, BACK, CLAIMED, REGROWN, RETURNED ->
-                        standing.unreachable() ? Ended.UNREACHABLE : Ended.PAUSED;
+                        progress.unreachable() ? Ended.UNREACHABLE : Ended.PAUSED;
                 };
         boolean open = ended == Ended.PAUSED || ended == Ended.UNREACHABLE;
-        if (rollout.place().already()) {
-            return new ClusterResult(standing.cluster(), Ended.NEW, standing.desired(), ClusterResult.RAN_ALREADY);
+        if (rollout.context().alreadyReleased()) {
+            return new ClusterResult(progress.cluster(), Ended.NEW, progress.desired(), ClusterResult.RAN_ALREADY);
         }
-        String why = (standsFor.isEmpty() ? rollout.status() : standsFor).text();
-        return new ClusterResult(standing.cluster(), ended, open ? 0 : standing.desired(), open ? why : "");
+        String why = (blockingReason.isEmpty() ? rollout.status() : blockingReason).text();
+        return new ClusterResult(progress.cluster(), ended, open ? 0 : progress.desired(), open ? why : "");
     }
 
     /**
@@ -68,20 +68,20 @@ final class ReleaseReports {
      * @param nothing see {@code ReleaseStart.Result.Open}
      */
     static String released(Map<String, ClusterRollout> rollouts, String nothing) {
-        if (!rollouts.values().stream().allMatch(s -> s.place().already())) {
+        if (!rollouts.values().stream().allMatch(s -> s.context().alreadyReleased())) {
             return "";
         }
         return nothing.isEmpty() ? "nothing to release: the new version ran already in every cluster" : nothing;
     }
 
     /** Returns, for each cluster, the record entry about a version that was rolled back there. */
-    static Function<String, Optional<ObjectNode>> takenBack(
+    static Function<String, Optional<ObjectNode>> rolledBackVersions(
             Outcome outcome, ReleaseSpec spec, Map<String, ClusterRollout> rollouts) {
         return cluster -> {
-            RolloutContext place = rollouts.get(cluster).place();
-            return place.already()
+            RolloutContext context = rollouts.get(cluster).context();
+            return context.alreadyReleased()
                     ? Optional.empty()
-                    : RolledBackVersion.note(outcome, spec.change(), place.fresh(), place.old());
+                    : RolledBackVersion.note(outcome, spec.change(), context.newTemplate(), context.oldTemplate());
         };
     }
 
@@ -90,16 +90,16 @@ final class ReleaseReports {
         List<String> lines =
                 new ArrayList<>(List.of(PlanBinding.change(state.spec().change())));
         lines.addAll(ReleaseRemarks.of(
-                state.spec(), rollouts.stream().map(ClusterRollout::place).toList()));
+                state.spec(), rollouts.stream().map(ClusterRollout::context).toList()));
         lines.add(state.plan().table());
         return String.join("\n", lines);
     }
 
     /** One line per cluster. */
-    static String status(Map<String, ClusterRollout> rollouts, Map<String, Message> trouble, String paused) {
+    static String status(Map<String, ClusterRollout> rollouts, Map<String, Message> problems, String paused) {
         String lines = rollouts.entrySet().stream()
                 .map(e -> e.getKey() + ": "
-                        + trouble.getOrDefault(e.getKey(), e.getValue().status()))
+                        + problems.getOrDefault(e.getKey(), e.getValue().status()))
                 .collect(Collectors.joining("\n"));
         return paused.isEmpty() ? lines : paused + "\n" + lines;
     }
@@ -109,8 +109,8 @@ final class ReleaseReports {
         List<BatchReport.Place> places = wave.targets().stream()
                 .map(target -> {
                     ClusterRollout rollout = rollouts.get(target.cluster());
-                    int desired = state.standing(target.cluster()).desired();
-                    boolean surge = rollout.place().limits().surge();
+                    int desired = state.progressOf(target.cluster()).desired();
+                    boolean surge = rollout.context().limits().surge();
                     return new BatchReport.Place(
                             target.cluster(),
                             state.spec().app() + "-" + release,
@@ -133,13 +133,15 @@ final class ReleaseReports {
 
     static String image(ReleaseSpec spec, Map<String, ClusterRollout> rollouts) {
         return rollouts.values().stream()
-                .map(ClusterRollout::place)
-                .filter(place -> place.fresh().isPresent())
+                .map(ClusterRollout::context)
+                .filter(context -> context.newTemplate().isPresent())
                 .findFirst()
                 .map(place -> spec.change().code().orElse(null) instanceof ReleaseSpec.Change.Image image
                         ? image.image()
                         : PodImages.released(
-                                spec.app(), place.old(), place.fresh().get()))
+                                spec.app(),
+                                place.oldTemplate(),
+                                place.newTemplate().get()))
                 .orElse(PlanBinding.change(spec.change()));
     }
 }

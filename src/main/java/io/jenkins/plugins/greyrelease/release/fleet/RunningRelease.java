@@ -44,7 +44,7 @@ final class RunningRelease {
     private final Consumer<ReleaseResult> onEnd;
     private final Map<String, ClusterRollout> rollouts = new LinkedHashMap<>();
     private final ClusterRecords records;
-    private final UnreachableClusters silent;
+    private final UnreachableClusters unreachableClusters;
     private final SoakTimers soaks;
     private final ClusterTurns turns;
     private final FleetTracker tracker;
@@ -53,12 +53,12 @@ final class RunningRelease {
     private final BatchChecks checks;
     private final TrafficShifts shifts;
     private final Optional<ReleaseHooks.StartedCheck> interrupted;
-    private CompletableFuture<Void> noted = new CompletableFuture<>();
+    private CompletableFuture<Void> pauseWritten = new CompletableFuture<>();
     private boolean closed;
 
     /** The dependencies shared by the components of a running release. */
     record Parts(
-            ProcessContext engine,
+            ProcessContext process,
             Executor serial,
             EventPublisher publisher,
             ReleaseHooks hooks,
@@ -78,24 +78,24 @@ final class RunningRelease {
         this.commands = new ReleaseCommands(tracker, checks, spec, release);
         this.labelCommands = new LabelCommands(parts, tracker, commands, rollouts);
         this.records = new ClusterRecords(open, parts);
-        this.turns = new ClusterTurns(spec, parts, open.places().values());
-        this.silent = new UnreachableClusters(open, parts);
+        this.turns = new ClusterTurns(spec, parts, open.contexts().values());
+        this.unreachableClusters = new UnreachableClusters(open, parts);
         ClusterRollout.Inbox inbox =
                 new ClusterRollout.Inbox(parts.serial(), ClusterListener::new, () -> rollouts.values().stream()
                         .anyMatch(ClusterRollout::holdsLease));
-        open.places()
-                .forEach((name, place) -> rollouts.put(
-                        name, new ClusterRollout(place, spec, release, open.plan(), parts.engine(), inbox)));
+        open.contexts()
+                .forEach((name, context) -> rollouts.put(
+                        name, new ClusterRollout(context, spec, release, open.plan(), parts.process(), inbox)));
     }
 
     /** Publishes the plan and takes the first step. */
-    void begin() {
-        boolean on = open.attached();
+    void start() {
+        boolean resumed = open.attached();
         Message plan = PlanBinding.describe(ReleaseReports.plan(tracker.state(), rollouts.values()));
         parts.publisher()
                 .say(
-                        on ? Kind.ATTACHED : Kind.STARTED,
-                        on
+                        resumed ? Kind.ATTACHED : Kind.STARTED,
+                        resumed
                                 ? Message.of(
                                         "event.attached",
                                         "goes on with release {0} of {1}: {2}",
@@ -105,9 +105,9 @@ final class RunningRelease {
                                 : Message.of(
                                         "event.started", "begins release {0} of {1}: {2}", release, spec.app(), plan));
         rollouts.values().forEach(ClusterRollout::warn);
-        tracker.begin(open.back());
-        silent.begin(parts.publisher());
-        records.tellOfThoseLeftOut();
+        tracker.publishInheritedState(open.back());
+        unreachableClusters.start(parts.publisher());
+        records.reportExcludedClusters();
         step();
     }
 
@@ -118,7 +118,7 @@ final class RunningRelease {
 
     /** See {@code Release.checksLeft}. */
     List<String> checksLeft() {
-        return RemainingChecks.words(tracker.state());
+        return RemainingChecks.describe(tracker.state());
     }
 
     /** The release's state for pages and commands. Thread-safe. */
@@ -135,8 +135,8 @@ final class RunningRelease {
     void detach() {
         closed = true;
         shifts.fail(new Release.DetachedException(release));
-        silent.close();
-        noted.completeExceptionally(new ReleaseCommands.Refused("this process stops driving release " + release
+        unreachableClusters.close();
+        pauseWritten.completeExceptionally(new ReleaseCommands.Refused("this process stops driving release " + release
                 + "; whether the clusters have noted what was asked shows when it is run again"));
         soaks.cancel();
         rollouts.values().forEach(ClusterRollout::detach);
@@ -145,17 +145,18 @@ final class RunningRelease {
     /**
      * Like {@link #detach}, but also releases the Leases, so that the next process need not wait for them to expire.
      */
-    CompletableFuture<Void> letGo() {
+    CompletableFuture<Void> detachAndReleaseLeases() {
         detach();
-        return CompletableFuture.allOf(
-                rollouts.values().stream().map(ClusterRollout::giveBack).toArray(CompletableFuture<?>[]::new));
+        return CompletableFuture.allOf(rollouts.values().stream()
+                .map(ClusterRollout::releaseLeaseEarly)
+                .toArray(CompletableFuture<?>[]::new));
     }
 
     /**
      * Like {@link #detach}, for when the release is reopened with different clusters. Cancels a running check, which
      * the reopened release starts again.
      */
-    void makeWay() {
+    void detachForReopening() {
         checks.cancel();
         detach();
     }
@@ -167,8 +168,9 @@ final class RunningRelease {
             return;
         }
         try {
-            String sentence = commands.give(command, by);
-            CompletableFuture<Void> done = command == Command.PAUSE ? noted : CompletableFuture.completedFuture(null);
+            String sentence = commands.execute(command, by);
+            CompletableFuture<Void> done =
+                    command == Command.PAUSE ? pauseWritten : CompletableFuture.completedFuture(null);
             done.whenComplete((all, ended) -> {
                 if (ended == null) {
                     answer.complete(sentence);
@@ -184,14 +186,18 @@ final class RunningRelease {
 
     /** See {@code Release.shift}. */
     void shift(TrafficShift shift, CompletableFuture<String> answer) {
-        shifts.ask(shift, checks.running(), answer);
+        shifts.request(shift, checks.running(), answer);
         step();
     }
 
     /** The release's state as a result. */
-    ReleaseResult result(Outcome outcome, Message why) {
+    ReleaseResult result(Outcome outcome, Message message) {
         return ReleaseReports.of(
-                release, outcome, tracker, rollouts, outcome == Outcome.RELEASED || !why.isEmpty() ? why : reason());
+                release,
+                outcome,
+                tracker,
+                rollouts,
+                outcome == Outcome.RELEASED || !message.isEmpty() ? message : reason());
     }
 
     /** Reacts to the events of one cluster, until the release is closed. */
@@ -203,7 +209,7 @@ final class RunningRelease {
         }
 
         @Override
-        public void driving() {
+        public void ownershipAcquired() {
             thenStep(() -> records.open(cluster));
         }
 
@@ -221,7 +227,7 @@ final class RunningRelease {
         public void settled(RolloutGoal goal, RolloutAction outcome) {
             thenStep(() -> {
                 if (outcome instanceof RolloutAction.Stop stop && stop.takenOver()) {
-                    over(stop.why(), Outcome.OPEN);
+                    endTakenOver(stop.why(), Outcome.OPEN);
                 } else if (outcome instanceof RolloutAction.Stop stop
                         && stop.code().equals(RolloutAction.Stop.LOCKED)
                         && hasChangedNothing()) {
@@ -235,7 +241,7 @@ final class RunningRelease {
         @Override
         public void resumed() {
             thenStep(() -> {
-                tracker.trouble(cluster, Message.NONE);
+                tracker.setProblem(cluster, Message.NONE);
                 parts.publisher().say(Kind.RESUMED, cluster, 0, "the reason for the pause is gone; goes on");
             });
         }
@@ -243,39 +249,39 @@ final class RunningRelease {
         @Override
         public void unreachable(Message description) {
             thenStep(() -> {
-                tracker.trouble(cluster, description);
+                tracker.setProblem(cluster, description);
                 parts.publisher().say(Kind.UNREACHABLE, cluster, 0, description);
-                answering(false);
+                setReachable(false);
             });
         }
 
         @Override
         public void reachable() {
             thenStep(() -> {
-                tracker.trouble(cluster, Message.NONE);
+                tracker.setProblem(cluster, Message.NONE);
                 parts.publisher()
                         .say(Kind.REACHABLE, cluster, 0, Message.of("event.reachable", "answers again; goes on"));
-                answering(true);
-                records.whoeverWentOnWithout(cluster, why -> over(why, Outcome.OPEN));
+                setReachable(true);
+                records.findReleaseExcluding(cluster, message -> endTakenOver(message, Outcome.OPEN));
             });
         }
 
         @Override
         public void rollbackLabelled() {
-            thenStep(() -> tracker.toldToReturn(cluster));
+            thenStep(() -> tracker.onRollbackLabelled(cluster));
         }
 
         @Override
         public void commandReceived(String label) {
             if (!closed) {
                 // The event arrives in the middle of a reconciliation, which has to finish first.
-                parts.serial().execute(() -> asked(cluster, label));
+                parts.serial().execute(() -> onCommandLabel(cluster, label));
             }
         }
 
         @Override
         public void desiredPodsChanged(int desired) {
-            thenStep(() -> tracker.wants(cluster, desired));
+            thenStep(() -> tracker.onDesiredPodsChanged(cluster, desired));
         }
 
         @Override
@@ -292,8 +298,9 @@ final class RunningRelease {
             }
         }
 
-        private void answering(boolean answers) {
-            tracker.state(tracker.state().with(tracker.state().standing(cluster).answering(answers)));
+        private void setReachable(boolean reachable) {
+            tracker.state(
+                    tracker.state().with(tracker.state().progressOf(cluster).withReachable(reachable)));
         }
 
         private void thenStep(Runnable change) {
@@ -308,26 +315,26 @@ final class RunningRelease {
         return !open.attached() && rollouts.values().stream().noneMatch(ClusterRollout::hasWritten);
     }
 
-    private void refuse(String why) {
+    private void refuse(String message) {
         // Stop first, so that no cluster is locked while the records are flushed.
         rollouts.values().forEach(ClusterRollout::detach);
         tracker.state(tracker.state().untouched());
-        over(why, Outcome.REFUSED);
+        endTakenOver(message, Outcome.REFUSED);
     }
 
     /** Ends the release in this process, because another process owns it or another release has replaced it. */
-    private void over(String why, Outcome outcome) {
+    private void endTakenOver(String message, Outcome outcome) {
         if (!closed) {
-            tracker.overtaken(why);
+            tracker.onTakenOver(message);
             end(outcome);
         }
     }
 
     /** Called when another process has written a command as a label. */
-    private void asked(String cluster, String label) {
-        if (!closed && labelCommands.carryOut(cluster, label)) {
+    private void onCommandLabel(String cluster, String label) {
+        if (!closed && labelCommands.execute(cluster, label)) {
             step();
-            rollouts.get(cluster).answered(label);
+            rollouts.get(cluster).onCommandHandled(label);
         }
     }
 
@@ -335,9 +342,9 @@ final class RunningRelease {
         if (closed) {
             return;
         }
-        FleetActions orders = decide();
-        orders.goals().forEach((cluster, goal) -> order(cluster, goal, orders));
-        for (Action action : orders.actions()) {
+        FleetActions decision = decide();
+        decision.goals().forEach((cluster, goal) -> assignGoal(cluster, goal, decision));
+        for (Action action : decision.actions()) {
             if (action instanceof Action.Check check) {
                 check(check);
             } else if (action instanceof Action.End end) {
@@ -351,12 +358,12 @@ final class RunningRelease {
      * Starts soaks before the goals are assigned, so that one write stores both the passed check and the soak's end.
      */
     private FleetActions decide() {
-        FleetActions orders = FleetDecision.next(tracker.state());
+        FleetActions decision = FleetDecision.next(tracker.state());
         boolean started = false;
-        for (Action action : orders.actions()) {
+        for (Action action : decision.actions()) {
             started |= action instanceof Action.Soak soak && soaks.start(soak);
         }
-        return started ? FleetDecision.next(tracker.state()) : orders;
+        return started ? FleetDecision.next(tracker.state()) : decision;
     }
 
     /**
@@ -365,12 +372,12 @@ final class RunningRelease {
     private void settle() {
         labelCommands.settle();
         shifts.settle();
-        boolean still = tracker.state().paused() && tracker.pauseIsWritten();
-        if (still || !tracker.state().paused()) {
-            noted.complete(null);
-            noted = new CompletableFuture<>();
+        boolean pauseComplete = tracker.state().paused() && tracker.pauseIsWritten();
+        if (pauseComplete || !tracker.state().paused()) {
+            pauseWritten.complete(null);
+            pauseWritten = new CompletableFuture<>();
         }
-        if (still && tracker.leaving()) {
+        if (pauseComplete && tracker.leaving()) {
             end(Outcome.OPEN);
         }
         if (tracker.state().intent() != Intent.FORWARD) {
@@ -379,21 +386,21 @@ final class RunningRelease {
         }
     }
 
-    private void order(String cluster, RolloutGoal goal, FleetActions orders) {
+    private void assignGoal(String cluster, RolloutGoal goal, FleetActions decision) {
         ClusterRollout rollout = rollouts.get(cluster);
-        boolean reverts = orders.reverts().contains(cluster);
-        if (rollout.place().isSilent()) {
+        boolean reverts = decision.reverts().contains(cluster);
+        if (rollout.context().isUnreachable()) {
             return;
         }
         if (!(goal instanceof RolloutGoal.Hold)) {
-            records.begin(cluster);
+            records.start(cluster);
         }
-        turns.tell(rollout, goal, tracker.state(), reverts);
-        tracker.state(tracker.state().with(tracker.state().standing(cluster).toward(goal, reverts)));
+        turns.publishStart(rollout, goal, tracker.state(), reverts);
+        tracker.state(tracker.state().with(tracker.state().progressOf(cluster).toward(goal, reverts)));
         if (!goal.equals(rollout.goal())) {
             tracker.leftGoal(cluster);
         }
-        rollout.order(goal, reverts);
+        rollout.setGoal(goal, reverts);
     }
 
     /**
@@ -404,7 +411,7 @@ final class RunningRelease {
         return interrupted
                 .filter(first -> rollouts.containsKey(first.cluster()))
                 .filter(first -> !check.group().clusters().contains(first.cluster()))
-                .filter(first -> !tracker.troubled().contains(first.cluster()))
+                .filter(first -> !tracker.blockedClusters().contains(first.cluster()))
                 .filter(first -> rollouts.get(first.cluster()).goal() instanceof RolloutGoal.Grow grow
                         && grow.batch() == first.batch()
                         && !grow.passed())
@@ -415,15 +422,15 @@ final class RunningRelease {
         if (yieldsToInterrupted(check)) {
             return;
         }
-        boolean runs = checks.begin(
+        boolean runs = checks.start(
                 check, () -> ReleaseReports.report(release, tracker.state(), check.wave(), rollouts), verdict -> {
                     if (!closed) {
-                        tracker.judged(check, verdict);
+                        tracker.onVerdict(check, verdict);
                         step();
                     }
                 });
         if (runs) {
-            parts.publisher().checks(check.wave());
+            parts.publisher().checkStarted(check.wave());
         }
     }
 
@@ -433,9 +440,9 @@ final class RunningRelease {
         }
         closed = true;
         shifts.end("release " + release + " has ended meanwhile");
-        silent.close();
+        unreachableClusters.close();
         records.end(tracker.state());
-        noted.completeExceptionally(
+        pauseWritten.completeExceptionally(
                 new ReleaseCommands.Refused("release " + release + " has ended meanwhile: " + outcome));
         soaks.cancel();
         checks.cancel();
@@ -443,7 +450,7 @@ final class RunningRelease {
                 ? Message.plain(ReleaseReports.released(rollouts, open.nothing()))
                 : reason();
         ReleaseResult result = result(outcome, reason);
-        parts.publisher().end(result, reason, ReleaseReports.takenBack(result.outcome(), spec, rollouts));
+        parts.publisher().end(result, reason, ReleaseReports.rolledBackVersions(result.outcome(), spec, rollouts));
         parts.publisher().flush().whenComplete((done, failure) -> parts.serial().execute(() -> {
             CompletableFuture<?>[] ends =
                     rollouts.values().stream().map(ClusterRollout::end).toArray(CompletableFuture<?>[]::new);

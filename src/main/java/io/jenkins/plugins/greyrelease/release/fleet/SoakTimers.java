@@ -39,7 +39,7 @@ final class SoakTimers {
      */
     boolean start(Action.Soak soak) {
         String cluster = soak.cluster();
-        CheckProgress progress = tracker.state().progress(cluster).in(soak.batch());
+        CheckProgress progress = tracker.state().checkProgress(cluster).in(soak.batch());
         Running before = timers.get(cluster);
         if (before != null && before.batch() == soak.batch() || mustWait(cluster, progress)) {
             return false;
@@ -47,7 +47,7 @@ final class SoakTimers {
         if (before != null) {
             before.timer().cancel();
         }
-        Scheduler scheduler = parts.engine().scheduler();
+        Scheduler scheduler = parts.process().scheduler();
         Instant now = scheduler.now();
         Duration length = tracker.state().spec().timing().soak();
         // A stored end comes from another process, whose clock may be ahead. It never extends the soak.
@@ -79,7 +79,7 @@ final class SoakTimers {
     }
 
     private void end(Action.Soak soak) {
-        tracker.state(tracker.state().soakedNow(soak));
+        tracker.state(tracker.state().withSoaked(soak));
         onEnd.run();
     }
 

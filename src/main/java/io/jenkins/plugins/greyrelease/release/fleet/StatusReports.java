@@ -28,7 +28,7 @@ final class StatusReports {
 
     /** Returns the status of a release that has changed nothing. */
     static ReleaseStatus before(ReleaseSpec spec, Course course, Message state) {
-        Message standing = Message.of("status.not-begun", "not begun");
+        Message progress = Message.of("status.not-begun", "not begun");
         Message change = PlanBinding.describe(PlanBinding.change(spec.change()));
         return new ReleaseStatus(
                 "",
@@ -39,7 +39,7 @@ final class StatusReports {
                 state.text(),
                 spec.clusters().stream()
                         .map(cluster -> new ClusterPicture(
-                                cluster, 0, 0, 0, 0, 0, 0, 0, Part.NOT_BEGUN, standing.text(), false, null, standing))
+                                cluster, 0, 0, 0, 0, 0, 0, 0, Part.NOT_BEGUN, progress.text(), false, null, progress))
                         .toList(),
                 state);
     }
@@ -49,27 +49,27 @@ final class StatusReports {
         FleetState state = tracker.state();
         Course course = state.paused() ? Course.PAUSED : course(state);
         Map<String, Integer> batches = batches(state);
-        Message words = words(course, tracker, state);
+        Message message = describe(course, tracker, state);
         return new ReleaseStatus(
                 release,
                 state.spec().app(),
                 state.spec().namespace(),
                 ReleaseReports.image(state.spec(), rollouts),
                 course,
-                words.text(),
+                message.text(),
                 rollouts.values().stream()
                         .map(rollout -> cluster(
                                 tracker,
                                 state,
                                 rollout,
-                                batches.getOrDefault(rollout.place().name(), 0)))
+                                batches.getOrDefault(rollout.context().name(), 0)))
                         .toList(),
-                words);
+                message);
     }
 
     /** Returns the final status of a release. */
     static ReleaseStatus ended(ReleaseStatus last, ReleaseResult result) {
-        Message how =
+        Message outcomeMessage =
                 switch (result.outcome()) {
                     case RELEASED -> Message.of("status.released", "released");
                     case PARTLY -> Message.of("status.partly", "released in part of the clusters");
@@ -78,16 +78,16 @@ final class StatusReports {
                     case REFUSED -> Message.of("status.refused", "refused, nothing was changed");
                     case OPEN -> Message.of("status.left-open", "left open");
                 };
-        Message words = how.with(result.message());
+        Message message = outcomeMessage.with(result.message());
         return new ReleaseStatus(
                 last.release(),
                 last.app(),
                 last.namespace(),
                 last.image(),
                 Course.ENDED,
-                words.text(),
+                message.text(),
                 last.clusters(),
-                words);
+                message);
     }
 
     private static Course course(FleetState state) {
@@ -98,24 +98,24 @@ final class StatusReports {
         };
     }
 
-    private static Message words(Course course, FleetTracker tracker, FleetState state) {
+    private static Message describe(Course course, FleetTracker tracker, FleetState state) {
         return switch (course) {
-            case PAUSED -> FleetTracker.paused(tracker.pausedFor());
+            case PAUSED -> FleetTracker.paused(tracker.pauseMessage());
             case PROMOTING ->
                 Message.of("status.promoting", "all clusters go to the new version without further checks");
             case BACK ->
                 tracker.reason().isEmpty()
                         ? Message.of("status.all-roll-back", "rolls back in all clusters")
                         : tracker.rollsBack();
-            default -> tracker.troubled().isEmpty() ? underWay(state) : heldUp(tracker, state);
+            default -> tracker.blockedClusters().isEmpty() ? describeWaves(state) : describeBlocked(tracker, state);
         };
     }
 
     /** Reports unreachable clusters as being waited for, and other blocked clusters as paused for user action. */
-    private static Message heldUp(FleetTracker tracker, FleetState state) {
-        Map<Boolean, String> clusters = tracker.troubled().stream()
+    private static Message describeBlocked(FleetTracker tracker, FleetState state) {
+        Map<Boolean, String> clusters = tracker.blockedClusters().stream()
                 .collect(Collectors.partitioningBy(
-                        cluster -> state.standing(cluster).unreachable(), Collectors.joining(", ")));
+                        cluster -> state.progressOf(cluster).unreachable(), Collectors.joining(", ")));
         return Message.list(Stream.of(
                         Message.of("status.paused-in", "is paused in {0}", clusters.get(false)),
                         Message.of("status.waits-for", "waits for {0}", clusters.get(true)))
@@ -124,28 +124,29 @@ final class StatusReports {
     }
 
     /** Describes the waves in progress. In {@code sequence} there is one for each active cluster. */
-    private static Message underWay(FleetState state) {
+    private static Message describeWaves(FleetState state) {
         List<Message> waves = state.groups().stream()
-                .filter(group -> !group.left() && group.clusters().stream().anyMatch(cluster -> begun(state, cluster)))
+                .filter(group ->
+                        !group.abandoned() && group.clusters().stream().anyMatch(cluster -> hasStarted(state, cluster)))
                 .flatMap(group ->
                         group.waves(state.plan()).stream().skip(group.passed()).limit(1))
-                .filter(wave -> wave.targets().stream().anyMatch(target -> begun(state, target.cluster())))
+                .filter(wave -> wave.targets().stream().anyMatch(target -> hasStarted(state, target.cluster())))
                 .map(wave -> wave(state, wave))
                 .toList();
         return waves.isEmpty() ? Message.of("status.in-progress", "under way") : Message.list(waves);
     }
 
-    private static boolean begun(FleetState state, String cluster) {
-        Stage stage = state.standing(cluster).stage();
+    private static boolean hasStarted(FleetState state, String cluster) {
+        Stage stage = state.progressOf(cluster).stage();
         return stage == Stage.FORWARD || stage == Stage.RESERVED;
     }
 
     private static Message wave(FleetState state, Wave wave) {
-        boolean there = wave.targets().stream()
-                .allMatch(target -> state.standing(target.cluster()).reached() >= wave.batch());
+        boolean reached = wave.targets().stream()
+                .allMatch(target -> state.progressOf(target.cluster()).reached() >= wave.batch());
         List<String> clusters =
                 wave.targets().stream().map(Wave.Target::cluster).toList();
-        return there
+        return reached
                 ? Message.of(
                         "status.check",
                         "check of batch {0} of {1} in {2}",
@@ -161,31 +162,32 @@ final class StatusReports {
     }
 
     private static ClusterPicture cluster(FleetTracker tracker, FleetState state, ClusterRollout rollout, int batches) {
-        String name = rollout.place().name();
-        RolloutProgress standing = state.standing(name);
-        Part part = part(standing, rollout.place().already());
-        PodCounts pods = pods(standing, part, rollout.pods().or(rollout.place()::pods));
+        String name = rollout.context().name();
+        RolloutProgress progress = state.progressOf(name);
+        Part part = part(progress, rollout.context().alreadyReleased());
+        PodCounts pods = pods(progress, part, rollout.pods().or(rollout.context()::pods));
         // A batch that an earlier process started is known from the labels.
-        int begun = Math.max(standing.reached(), rollout.place().batch());
-        int batch = rollout.goal() instanceof RolloutGoal.Grow grow ? grow.batch() : begun;
-        Message trouble = tracker.standsFor(name);
+        int startedBatch = Math.max(progress.reached(), rollout.context().batch());
+        int batch = rollout.goal() instanceof RolloutGoal.Grow grow ? grow.batch() : startedBatch;
+        Message problem = tracker.blockingReason(name);
         boolean settled = part == Part.NEW || part == Part.OLD;
-        Message now = part == Part.NOT_BEGUN || !trouble.isEmpty() ? trouble : rollout.status();
-        Message words = title(standing, part, rollout.place().already()).with(settled ? Message.NONE : now);
+        Message now = part == Part.NOT_BEGUN || !problem.isEmpty() ? problem : rollout.status();
+        Message message =
+                title(progress, part, rollout.context().alreadyReleased()).with(settled ? Message.NONE : now);
         return new ClusterPicture(
                 name,
                 part == Part.NEW ? batches : batch,
                 batches,
-                standing.desired(),
+                progress.desired(),
                 pods.oldPods(),
                 pods.oldReady(),
                 pods.newPods(),
                 pods.newReady(),
                 part,
-                words.text(),
-                !settled && (!trouble.isEmpty() || standing.unreachable()),
+                message.text(),
+                !settled && (!problem.isEmpty() || progress.unreachable()),
                 settled ? null : rollout.routed(),
-                words);
+                message);
     }
 
     /** Counts the batches of every cluster in one pass, because a fleet may be large. */
@@ -197,11 +199,11 @@ final class StatusReports {
         return batches;
     }
 
-    private static Part part(RolloutProgress standing, boolean already) {
+    private static Part part(RolloutProgress progress, boolean already) {
         if (already) {
             return Part.NEW;
         }
-        return switch (standing.stage()) {
+        return switch (progress.stage()) {
             case UNTOUCHED, RESERVED -> Part.NOT_BEGUN;
             case FORWARD, PROMOTING -> Part.UNDER_WAY;
             case NEW -> Part.NEW;
@@ -210,11 +212,11 @@ final class StatusReports {
         };
     }
 
-    private static Message title(RolloutProgress standing, Part part, boolean already) {
+    private static Message title(RolloutProgress progress, Part part, boolean already) {
         return switch (part) {
             case NOT_BEGUN -> Message.of("status.not-started", "not its turn");
             case UNDER_WAY ->
-                standing.stage() == Stage.PROMOTING
+                progress.stage() == Stage.PROMOTING
                         ? Message.of("status.to-new", "to the new version")
                         : Message.of("status.in-progress", "under way");
             case NEW ->
@@ -227,8 +229,8 @@ final class StatusReports {
     }
 
     /** In a finished cluster, unready pods of the other version are terminating and are not counted. */
-    private static PodCounts pods(RolloutProgress standing, Part part, Optional<PodCounts> seen) {
-        int wanted = standing.desired();
+    private static PodCounts pods(RolloutProgress progress, Part part, Optional<PodCounts> seen) {
+        int wanted = progress.desired();
         PodCounts pods = seen.orElse(
                 part == Part.NEW ? new PodCounts(0, 0, wanted, wanted) : new PodCounts(wanted, wanted, 0, 0));
         return switch (part) {

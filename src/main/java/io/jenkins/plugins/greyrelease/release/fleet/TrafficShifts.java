@@ -35,7 +35,7 @@ final class TrafficShifts {
     }
 
     /** Requests a share. Fails unless a check is running and the release sets route weights. */
-    void ask(TrafficShift shift, Optional<Action.Check> check, CompletableFuture<String> answer) {
+    void request(TrafficShift shift, Optional<Action.Check> check, CompletableFuture<String> answer) {
         TrafficPolicy policy = tracker.state().spec().traffic();
         if (policy.switches()) {
             answer.completeExceptionally(new ReleaseCommands.Refused(
@@ -66,7 +66,7 @@ final class TrafficShifts {
             } else {
                 shifted.add(cluster);
                 tracker.state(state.with(
-                        cluster, state.progress(cluster).in(wave.batch()).withShare(shift.share())));
+                        cluster, state.checkProgress(cluster).in(wave.batch()).withShare(shift.share())));
             }
         }
         return new Pending(shift.share(), shifted, kept, answer);
@@ -91,7 +91,7 @@ final class TrafficShifts {
 
     /** Completes the request when the gateways of all clusters have applied the share, even if they already had it. */
     void settle() {
-        pending.filter(asked -> asked.shifted().stream().allMatch(cluster -> hasApplied(cluster, asked.share())))
+        pending.filter(request -> request.shifted().stream().allMatch(cluster -> hasApplied(cluster, request.share())))
                 .ifPresent(asked -> {
                     pending = Optional.empty();
                     asked.answer().complete(describe(asked));
@@ -104,18 +104,19 @@ final class TrafficShifts {
                 .isPresent();
     }
 
-    private String describe(Pending asked) {
+    private String describe(Pending request) {
         List<String> parts = new ArrayList<>();
-        if (asked.shifted().stream().anyMatch(cluster -> routed(cluster).orElse(asked.share()) == asked.share())) {
-            parts.add("the new version gets " + asked.share() / 10.0 + " % of the requests");
+        if (request.shifted().stream()
+                .anyMatch(cluster -> routed(cluster).orElse(request.share()) == request.share())) {
+            parts.add("the new version gets " + request.share() / 10.0 + " % of the requests");
         }
-        asked.shifted().stream()
-                .filter(cluster -> routed(cluster).orElse(asked.share()) != asked.share())
+        request.shifted().stream()
+                .filter(cluster -> routed(cluster).orElse(request.share()) != request.share())
                 .forEach(cluster -> parts.add(keeps(cluster) + ", because only one version has pods there"));
-        asked.kept()
+        request.kept()
                 .forEach(
                         cluster -> parts.add(keeps(cluster) + ", because this is its last batch. To lower the share to "
-                                + TrafficPolicy.percent(asked.share()) + " there, set 'allowDecrease: true'"));
+                                + TrafficPolicy.percent(request.share()) + " there, set 'allowDecrease: true'"));
         return String.join("; ", parts);
     }
 
@@ -128,12 +129,12 @@ final class TrafficShifts {
     }
 
     /** Fails the pending request. */
-    void end(String why) {
-        fail(new ReleaseCommands.Refused(why));
+    void end(String reason) {
+        fail(new ReleaseCommands.Refused(reason));
     }
 
     void fail(RuntimeException cause) {
-        pending.ifPresent(asked -> asked.answer().completeExceptionally(cause));
+        pending.ifPresent(request -> request.answer().completeExceptionally(cause));
         pending = Optional.empty();
     }
 }

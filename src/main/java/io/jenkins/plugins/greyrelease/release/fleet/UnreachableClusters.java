@@ -18,9 +18,9 @@ import java.util.concurrent.Executor;
  * <p>Confined to the release's executor.
  */
 final class UnreachableClusters {
-    private static final Duration AGAIN = Duration.ofSeconds(10);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
 
-    private final List<RolloutContext> places;
+    private final List<RolloutContext> contexts;
     private final ReleaseSpec spec;
     private final WorkloadStrategy strategy;
     private final Scheduler scheduler;
@@ -29,30 +29,31 @@ final class UnreachableClusters {
     private boolean closed;
 
     UnreachableClusters(ReleaseStart.Result.Open open, RunningRelease.Parts parts) {
-        this.places =
-                open.places().values().stream().filter(RolloutContext::isSilent).toList();
+        this.contexts = open.contexts().values().stream()
+                .filter(RolloutContext::isUnreachable)
+                .toList();
         this.spec = open.state().spec();
-        this.scheduler = parts.engine().scheduler();
-        this.strategy = parts.engine().strategy();
+        this.scheduler = parts.process().scheduler();
+        this.strategy = parts.process().strategy();
         this.serial = parts.serial();
         this.owner = parts.owner();
     }
 
     /** Reports the unreachable clusters and starts polling. Call only once. */
-    void begin(EventPublisher publisher) {
-        places.forEach(place -> publisher.say(
+    void start(EventPublisher publisher) {
+        contexts.forEach(context -> publisher.say(
                 Kind.UNREACHABLE,
-                place.name(),
+                context.name(),
                 0,
                 "not every cluster answers, and the others roll back without waiting for it: "
-                        + place.refusal().get(0) + ". It rolls back when it answers. To end the release without it,"
-                        + " add --without " + place.name()));
-        watch();
+                        + context.refusal().get(0) + ". It rolls back when it answers. To end the release without it,"
+                        + " add --without " + context.name()));
+        schedulePoll();
     }
 
-    private void watch() {
-        if (!places.isEmpty() && !closed) {
-            scheduler.after(AGAIN, () -> serial.execute(this::ask));
+    private void schedulePoll() {
+        if (!contexts.isEmpty() && !closed) {
+            scheduler.after(POLL_INTERVAL, () -> serial.execute(this::poll));
         }
     }
 
@@ -61,24 +62,24 @@ final class UnreachableClusters {
         closed = true;
     }
 
-    private void ask() {
+    private void poll() {
         if (closed) {
             return;
         }
-        List<CompletableFuture<Boolean>> asked = places.stream()
-                .map(place -> strategy.find(place.cluster(), spec.namespace(), spec.app())
+        List<CompletableFuture<Boolean>> requests = contexts.stream()
+                .map(context -> strategy.find(context.cluster(), spec.namespace(), spec.app())
                         .handle((found, failure) -> failure == null))
                 .toList();
-        Futures.all(asked).thenAccept(answers -> serial.execute(() -> heard(answers)));
+        Futures.all(requests).thenAccept(reachable -> serial.execute(() -> onResponses(reachable)));
     }
 
-    private void heard(List<Boolean> answers) {
-        for (int i = 0; i < answers.size() && !closed; i++) {
-            if (answers.get(i)) {
+    private void onResponses(List<Boolean> reachable) {
+        for (int i = 0; i < reachable.size() && !closed; i++) {
+            if (reachable.get(i)) {
                 closed = true;
-                owner.answers(places.get(i).name());
+                owner.onReachable(contexts.get(i).name());
             }
         }
-        watch();
+        schedulePoll();
     }
 }

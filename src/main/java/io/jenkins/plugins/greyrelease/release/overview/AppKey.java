@@ -12,12 +12,12 @@ public record AppKey(String namespace, String app) implements Comparable<AppKey>
     }
 
     /** Returns the qualified name, such as {@code shop/cart}. */
-    public String words() {
+    public String describe() {
         return namespace + "/" + app;
     }
 
     @Override
     public int compareTo(AppKey other) {
-        return words().compareTo(other.words());
+        return describe().compareTo(other.describe());
     }
 }

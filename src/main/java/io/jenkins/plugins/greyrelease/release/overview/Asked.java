@@ -25,16 +25,15 @@ import java.util.stream.Stream;
 public record Asked<T>(Map<String, T> answers, Map<String, String> errors) {
 
     /** Queries all clusters concurrently. Never fails. */
-    public static <T> CompletableFuture<Asked<T>> all(
-            Fleet fleet, Function<FleetMember, CompletableFuture<T>> question) {
+    public static <T> CompletableFuture<Asked<T>> all(Fleet fleet, Function<FleetMember, CompletableFuture<T>> query) {
         List<FleetMember> members = fleet.members();
         Map<String, String> errors = new TreeMap<>();
         return Futures.all(members.stream()
-                        .map(member -> question.apply(member)
+                        .map(member -> query.apply(member)
                                 .thenApply(Optional::of)
                                 .exceptionally(failure -> {
                                     synchronized (errors) {
-                                        errors.put(member.name(), Causes.words(failure));
+                                        errors.put(member.name(), Causes.describe(failure));
                                     }
                                     return Optional.empty();
                                 }))

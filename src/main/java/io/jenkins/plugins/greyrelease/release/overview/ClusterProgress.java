@@ -20,8 +20,8 @@ public record ClusterProgress(
         Stage stage,
         int batch,
         int batches,
-        Pods fresh,
-        Pods old,
+        Pods newPods,
+        Pods oldPods,
         Optional<Waiting> waiting,
         Optional<ClusterReading.Silence> silent,
         List<FailingPod> failing) {

@@ -27,7 +27,7 @@ public record ClusterReading(
      * @param since the start as observed by this process
      * @param why the error; empty if there has been no response yet
      */
-    public record Silence(Instant since, String why) {
+    public record Silence(Instant since, String reason) {
         /**
          * Returns the start of the outage, if this process has polled long enough to know it. A single read is not
          * enough.

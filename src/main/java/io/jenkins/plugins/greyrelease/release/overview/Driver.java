@@ -12,7 +12,8 @@ import java.util.Optional;
  * @param lasts the lease duration
  * @param hidden since when the cluster has been unreachable; empty if it is reachable
  */
-public record Driver(String holder, Optional<Instant> lastSign, Duration lasts, Optional<Instant> hidden) {
+public record Driver(
+        String holder, Optional<Instant> lastRenewal, Duration leaseDuration, Optional<Instant> unreachableSince) {
     /** An owner renews its Lease every ten seconds. This allows for a small delay. */
     private static final Duration QUIET = Duration.ofMillis(11_500);
 
@@ -35,8 +36,8 @@ public record Driver(String holder, Optional<Instant> lastSign, Duration lasts, 
     }
 
     /** Returns a copy for a cluster that has been unreachable since the given time. */
-    Driver hiddenSince(Instant since) {
-        return new Driver(holder, lastSign, lasts, Optional.of(since));
+    Driver withUnreachableSince(Instant since) {
+        return new Driver(holder, lastRenewal, leaseDuration, Optional.of(since));
     }
 
     /** Returns the current state, or the last known state if the cluster is unreachable. */
@@ -44,8 +45,11 @@ public record Driver(String holder, Optional<Instant> lastSign, Duration lasts, 
         if (holder.isEmpty()) {
             return State.NONE;
         }
-        Duration silent =
-                lastSign.map(last -> Duration.between(last, hidden.orElse(now))).orElse(Duration.ZERO);
-        return silent.compareTo(lasts) >= 0 ? State.DEAD : silent.compareTo(QUIET) >= 0 ? State.QUIET : State.ALIVE;
+        Duration sinceRenewal = lastRenewal
+                .map(last -> Duration.between(last, unreachableSince.orElse(now)))
+                .orElse(Duration.ZERO);
+        return sinceRenewal.compareTo(leaseDuration) >= 0
+                ? State.DEAD
+                : sinceRenewal.compareTo(QUIET) >= 0 ? State.QUIET : State.ALIVE;
     }
 }

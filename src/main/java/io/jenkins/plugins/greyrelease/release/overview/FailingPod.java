@@ -7,4 +7,4 @@ package io.jenkins.plugins.greyrelease.release.overview;
  * @param fresh whether the pod runs the new version
  * @param why the reason that Kubernetes reports
  */
-public record FailingPod(String pod, boolean fresh, String why) {}
+public record FailingPod(String pod, boolean isNew, String reason) {}

@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
  */
 public record FleetVersions(List<AppVersions> apps, List<String> clusters, Map<String, String> errors) {
     /** System namespaces are skipped, because Kubernetes components differ between clusters. */
-    private static final String SYSTEM = "kube-";
+    private static final String SYSTEM_NAMESPACE_PREFIX = "kube-";
 
     public FleetVersions {
         apps = List.copyOf(apps);
@@ -70,14 +70,16 @@ public record FleetVersions(List<AppVersions> apps, List<String> clusters, Map<S
     /** Queries all clusters. Never fails. */
     public static CompletableFuture<FleetVersions> of(Fleet fleet) {
         return Asked.all(fleet, member -> Asked.list(member, WorkloadStrategies.DEFAULT.kind(), Selector.EVERYTHING))
-                .thenApply(asked -> new FleetVersions(
-                        apps(asked.answers()), List.copyOf(asked.answers().keySet()), asked.errors()));
+                .thenApply(responses -> new FleetVersions(
+                        apps(responses.answers()),
+                        List.copyOf(responses.answers().keySet()),
+                        responses.errors()));
     }
 
     private static List<AppVersions> apps(Map<String, List<HasMetadata>> clusters) {
         Map<AppKey, Map<String, HasMetadata>> apps = new TreeMap<>();
         clusters.forEach((cluster, workloads) -> workloads.stream()
-                .filter(each -> !each.getMetadata().getNamespace().startsWith(SYSTEM))
+                .filter(each -> !each.getMetadata().getNamespace().startsWith(SYSTEM_NAMESPACE_PREFIX))
                 .filter(each -> !Workloads.isCanary(each))
                 .forEach(each -> apps.computeIfAbsent(AppKey.of(each), none -> new LinkedHashMap<>())
                         .put(cluster, each)));

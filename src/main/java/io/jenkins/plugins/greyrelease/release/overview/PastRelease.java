@@ -35,14 +35,14 @@ public record PastRelease(
         AppKey key,
         Instant begun,
         String by,
-        Optional<ReleaseBeginning> what,
+        Optional<ReleaseBeginning> beginning,
         Map<String, Stage> clusters,
-        List<Deed> deeds,
+        List<Deed> actions,
         Optional<End> end) {
 
     public PastRelease {
         clusters = Map.copyOf(clusters);
-        deeds = List.copyOf(deeds);
+        actions = List.copyOf(actions);
     }
 
     /** Returns the time of the last event, or {@link Instant#MAX} while the release is in progress. */
@@ -52,7 +52,7 @@ public record PastRelease(
         }
         return Stream.of(
                         Stream.of(begun),
-                        deeds.stream().map(Deed::at),
+                        actions.stream().map(Deed::at),
                         end.stream().map(End::at))
                 .flatMap(times -> times)
                 .max(Instant::compareTo)
@@ -107,7 +107,7 @@ public record PastRelease(
                 .map(Line::event)
                 .sorted(Comparator.comparing(RecordedEvent::at))
                 .toList();
-        Optional<ReleaseBeginning> what = events.stream()
+        Optional<ReleaseBeginning> beginning = events.stream()
                 .flatMap(each -> ReleaseBeginning.in(each).stream())
                 .findFirst();
         Optional<ReleaseOrigin> origin = records.values().stream()
@@ -124,11 +124,11 @@ public record PastRelease(
                 release,
                 key,
                 origin.map(ReleaseOrigin::since).orElseGet(() -> events.get(0).at()),
-                Stream.concat(what.map(ReleaseBeginning::by).stream(), origin.map(ReleaseOrigin::by).stream())
+                Stream.concat(beginning.map(ReleaseBeginning::by).stream(), origin.map(ReleaseOrigin::by).stream())
                         .filter(Predicate.not(String::isEmpty))
                         .findFirst()
                         .orElse(""),
-                what,
+                beginning,
                 clusters,
                 deeds(events),
                 events.stream()

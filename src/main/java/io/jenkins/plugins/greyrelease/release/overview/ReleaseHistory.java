@@ -28,13 +28,14 @@ import java.util.stream.Collectors;
  * @param deeds actions outside of releases, the oldest first
  * @param errors the error of each cluster that did not respond and whose data is missing
  */
-public record ReleaseHistory(List<PastRelease> releases, List<AppDeed> deeds, Map<String, String> errors) {
-    private static final String PREFIX = ReleaseLabels.own("");
-    private static final Map<String, String> OURS = Map.of("app.kubernetes.io/managed-by", ReleaseLabels.MANAGER);
+public record ReleaseHistory(List<PastRelease> releases, List<AppDeed> actions, Map<String, String> errors) {
+    private static final String PREFIX = ReleaseLabels.objectName("");
+    private static final Map<String, String> MANAGED_BY_LABELS =
+            Map.of("app.kubernetes.io/managed-by", ReleaseLabels.MANAGER);
 
     public ReleaseHistory {
         releases = List.copyOf(releases);
-        deeds = List.copyOf(deeds);
+        actions = List.copyOf(actions);
     }
 
     /** An action on an app in one cluster. */
@@ -46,7 +47,9 @@ public record ReleaseHistory(List<PastRelease> releases, List<AppDeed> deeds, Ma
     public ReleaseHistory since(Instant from) {
         return new ReleaseHistory(
                 releases.stream().filter(each -> !each.last().isBefore(from)).toList(),
-                deeds.stream().filter(each -> !each.deed().at().isBefore(from)).toList(),
+                actions.stream()
+                        .filter(each -> !each.deed().at().isBefore(from))
+                        .toList(),
                 errors);
     }
 
@@ -56,22 +59,23 @@ public record ReleaseHistory(List<PastRelease> releases, List<AppDeed> deeds, Ma
      * @param only a single app; if empty, all apps
      */
     public static CompletableFuture<ReleaseHistory> of(Fleet fleet, Optional<AppKey> only) {
-        return Asked.all(fleet, member -> records(member, only)).thenApply(asked -> {
+        return Asked.all(fleet, member -> records(member, only)).thenApply(responses -> {
             Map<AppKey, Map<String, AppRecord>> apps = new TreeMap<>();
-            List<AppDeed> deeds = new ArrayList<>();
-            asked.answers()
+            List<AppDeed> actions = new ArrayList<>();
+            responses
+                    .answers()
                     .forEach((cluster, records) -> records.forEach((key, record) -> {
                         apps.computeIfAbsent(key, none -> new LinkedHashMap<>()).put(cluster, AppRecord.of(record));
-                        AppDeeds.in(record).forEach(deed -> deeds.add(new AppDeed(key, cluster, deed)));
+                        AppDeeds.in(record).forEach(deed -> actions.add(new AppDeed(key, cluster, deed)));
                     }));
-            deeds.sort(Comparator.comparing(each -> each.deed().at()));
+            actions.sort(Comparator.comparing(each -> each.deed().at()));
             return new ReleaseHistory(
                     apps.entrySet().stream()
                             .flatMap(app -> PastRelease.of(app.getKey(), app.getValue()).stream())
                             .sorted(Comparator.comparing(PastRelease::begun))
                             .toList(),
-                    deeds,
-                    asked.errors());
+                    actions,
+                    responses.errors());
         });
     }
 
@@ -81,10 +85,10 @@ public record ReleaseHistory(List<PastRelease> releases, List<AppDeed> deeds, Ma
                                         member.cluster(),
                                         Kind.CONFIG_MAP,
                                         key.namespace(),
-                                        ReleaseLabels.own(key.app()))
+                                        ReleaseLabels.objectName(key.app()))
                                 .thenApply(map -> map.stream().toList())
                         : CompletableFuture.completedFuture(List.<ConfigMap>of()))
-                .orElseGet(() -> Asked.list(member, Kind.CONFIG_MAP, Selector.of(OURS)));
+                .orElseGet(() -> Asked.list(member, Kind.CONFIG_MAP, Selector.of(MANAGED_BY_LABELS)));
         return found.thenApply(maps -> maps.stream()
                 .filter(map -> map.getMetadata().getName().startsWith(PREFIX))
                 .collect(Collectors.toMap(

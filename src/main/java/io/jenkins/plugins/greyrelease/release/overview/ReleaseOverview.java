@@ -169,11 +169,11 @@ public record ReleaseOverview(
         return places.stream()
                 .map(place -> place.cluster()
                         .silence()
-                        .map(silence -> place.app().driver().hiddenSince(silence.since()))
+                        .map(silence -> place.app().driver().withUnreachableSince(silence.since()))
                         .orElseGet(() -> place.app().driver()))
                 .filter(driver -> !driver.holder().isEmpty())
                 .max(Comparator.comparing((Driver driver) -> driver.holder().endsWith("/" + release))
-                        .thenComparing(driver -> driver.lastSign().orElse(Instant.EPOCH)))
+                        .thenComparing(driver -> driver.lastRenewal().orElse(Instant.EPOCH)))
                 .orElse(Driver.NONE);
     }
 
@@ -190,7 +190,8 @@ public record ReleaseOverview(
                     .orElseGet(() -> new Waiting(Reason.DRIVER, Optional.empty(), "nobody drives it"));
         }
         if (state == Driver.State.DEAD) {
-            return new Waiting(Reason.DRIVER, driver.lastSign(), "nobody drives it: " + driver.process() + " has died");
+            return new Waiting(
+                    Reason.DRIVER, driver.lastRenewal(), "nobody drives it: " + driver.process() + " has died");
         }
         Waiting first = clusters.stream()
                 .filter(cluster -> cluster.stage() == Stage.UNDER_WAY)

@@ -25,7 +25,7 @@ import java.util.Optional;
  */
 final class WaitingFor {
     /** The events that end a wait for user action. */
-    private static final Kind[] GOES_ON = {
+    private static final Kind[] RESUMING_KINDS = {
         Kind.RESUMED, Kind.PROMOTING, Kind.ROLLING_BACK, Kind.ATTACHED, Kind.BATCH_STARTED, Kind.BATCH_REACHED
     };
 
@@ -44,7 +44,7 @@ final class WaitingFor {
     private Waiting now() {
         String label = Workloads.label(app.stable(), ReleaseLabels.PAUSED);
         Optional<PauseReason> pause = PauseReason.read(label);
-        return edited().or(() -> pause.map(why -> new Waiting(Reason.PAUSED, since(Kind.PAUSED), why.words())))
+        return edited().or(() -> pause.map(reason -> new Waiting(Reason.PAUSED, since(Kind.PAUSED), reason.describe())))
                 .or(this::decision)
                 .orElseGet(this::course);
     }
@@ -53,7 +53,7 @@ final class WaitingFor {
     private Optional<Waiting> edited() {
         HasMetadata stable = app.stable();
         String known = Workloads.label(stable, ReleaseLabels.TEMPLATE);
-        if (known.isEmpty() || TemplateHash.is(known, WorkloadFields.template(stable))) {
+        if (known.isEmpty() || TemplateHash.matches(known, WorkloadFields.template(stable))) {
             return Optional.empty();
         }
         List<String> before = events.stream()
@@ -76,7 +76,8 @@ final class WaitingFor {
     /** Detects that the owner has stopped in this cluster until a user acts. */
     private Optional<Waiting> decision() {
         return last(Kind.PAUSED)
-                .filter(stop -> last(GOES_ON).filter(on -> isAfter(on, stop)).isEmpty())
+                .filter(stop ->
+                        last(RESUMING_KINDS).filter(on -> isAfter(on, stop)).isEmpty())
                 .map(stop -> new Waiting(Reason.DECISION, Optional.of(stop.at()), stop.text()));
     }
 
@@ -86,14 +87,14 @@ final class WaitingFor {
         if (phase == ReleasePhase.BACK
                 || phase == ReleasePhase.BACK_ALL
                 || "revert".equals(Workloads.label(stable, ReleaseLabels.MODE))) {
-            String why = last(Kind.ROLLING_BACK)
+            String reason = last(Kind.ROLLING_BACK)
                     .map(each -> ": " + each.message().arg(0))
                     .orElse("");
-            return new Waiting(Reason.ROLLBACK, since(Kind.ROLLING_BACK), "rolls back" + why);
+            return new Waiting(Reason.ROLLBACK, since(Kind.ROLLING_BACK), "rolls back" + reason);
         }
         if (phase == ReleasePhase.PROMOTE) {
-            boolean begun = FinishStep.of(Workloads.label(stable, ReleaseLabels.STEP)) != FinishStep.NONE;
-            return begun
+            boolean started = FinishStep.of(Workloads.label(stable, ReleaseLabels.STEP)) != FinishStep.NONE;
+            return started
                     ? new Waiting(Reason.HANDOVER, since(Kind.HANDOVER), "hand-over to " + Workloads.named(stable))
                     : new Waiting(Reason.PODS, since(Kind.PROMOTING), "promoted: all pods become new");
         }
@@ -107,7 +108,7 @@ final class WaitingFor {
         if (batch == 0) {
             return new Waiting(Reason.TURN, Optional.empty(), "locked, its turn comes");
         }
-        String name = "batch " + batch + of();
+        String name = "batch " + batch + totalSuffix();
         Optional<RecordedEvent> last = last(
                 Kind.BATCH_STARTED,
                 Kind.BATCH_REACHED,
@@ -151,16 +152,16 @@ final class WaitingFor {
                 .map(each -> each.line().path("approval"))
                 .filter(each -> each.has("asked"))
                 .reduce((first, second) -> second);
-        List<String> people = new ArrayList<>();
-        asked.ifPresent(each -> each.path("rules").path("approvers").forEach(who -> people.add(who.asText())));
+        List<String> approvers = new ArrayList<>();
+        asked.ifPresent(each -> each.path("rules").path("approvers").forEach(who -> approvers.add(who.asText())));
         return Optional.of(new Waiting(
                 Reason.VOTE,
                 asked.map(each -> Instant.parse(each.path("asked").asText())).or(() -> Optional.of(last.at())),
-                "vote" + (people.isEmpty() ? "" : " of " + String.join(", ", people)) + " on " + batch));
+                "vote" + (approvers.isEmpty() ? "" : " of " + String.join(", ", approvers)) + " on " + batch));
     }
 
     /** Returns a suffix such as {@code of 3}, if the record has the number of batches. */
-    private String of() {
+    private String totalSuffix() {
         return events.stream()
                 .flatMap(each -> ReleaseBeginning.in(each).stream())
                 .map(ReleaseBeginning::batches)

@@ -14,10 +14,10 @@ import java.util.List;
  */
 final class AbruptEnds {
     /** How long a terminating pod must keep serving. Traefik applied endpoint changes within 2.7 s. */
-    private static final int SECONDS = 5;
+    private static final int PRE_STOP_SECONDS = 5;
 
     /** The Kubernetes default for {@code terminationGracePeriodSeconds}. */
-    private static final int USUAL_GRACE = 30;
+    private static final int DEFAULT_GRACE_SECONDS = 30;
 
     private AbruptEnds() {}
 
@@ -34,11 +34,11 @@ final class AbruptEnds {
         if (delayed || !spec.traffic().setsRoutes() || spec.traffic().isApart()) {
             return List.of();
         }
-        return List.of(
-                "pods of " + spec.app() + " have no preStop hook: where they end as soon as they are told to, the"
-                        + " requests that gateways still send to them are lost. To let them serve for " + SECONDS
-                        + " seconds more, after the release: kubectl patch deployment/" + spec.app() + " -n "
-                        + spec.namespace() + " -p '" + patch(spec.app(), template) + "'");
+        return List.of("pods of " + spec.app()
+                + " have no preStop hook: where they end as soon as they are told to, the"
+                + " requests that gateways still send to them are lost. To let them serve for " + PRE_STOP_SECONDS
+                + " seconds more, after the release: kubectl patch deployment/" + spec.app() + " -n "
+                + spec.namespace() + " -p '" + patch(spec.app(), template) + "'");
     }
 
     /**
@@ -46,12 +46,12 @@ final class AbruptEnds {
      * than the sleep.
      */
     private static ObjectNode patch(String app, PodTemplateSpec template) {
-        Container own = PodImages.ownFirst(app, template).get(0);
+        Container own = PodImages.mainContainerFirst(app, template).get(0);
         ObjectNode patch = Json.createObjectNode();
         ObjectNode pod = patch.putObject("spec").putObject("template").putObject("spec");
         Long grace = template.getSpec().getTerminationGracePeriodSeconds();
-        if (grace != null && grace <= SECONDS) {
-            pod.put("terminationGracePeriodSeconds", USUAL_GRACE);
+        if (grace != null && grace <= PRE_STOP_SECONDS) {
+            pod.put("terminationGracePeriodSeconds", DEFAULT_GRACE_SECONDS);
         }
         pod.putArray("containers")
                 .addObject()
@@ -59,7 +59,7 @@ final class AbruptEnds {
                 .putObject("lifecycle")
                 .putObject("preStop")
                 .putObject("sleep")
-                .put("seconds", SECONDS);
+                .put("seconds", PRE_STOP_SECONDS);
         return patch;
     }
 }

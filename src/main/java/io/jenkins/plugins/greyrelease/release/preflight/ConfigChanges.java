@@ -25,16 +25,16 @@ public final class ConfigChanges {
      * Returns the lines of {@link ConfigDiff} against the first cluster whose old template is known. Returns nothing
      * for a release without configuration. Never fails.
      */
-    public static CompletableFuture<List<String>> of(ReleaseSpec spec, Collection<RolloutContext> places) {
-        Optional<RolloutContext> first = places.stream()
-                .filter(place -> place.old().isPresent() && !place.already())
+    public static CompletableFuture<List<String>> of(ReleaseSpec spec, Collection<RolloutContext> contexts) {
+        Optional<RolloutContext> first = contexts.stream()
+                .filter(context -> context.oldTemplate().isPresent() && !context.alreadyReleased())
                 .findFirst();
         if (spec.change().config().isEmpty() || first.isEmpty()) {
             return CompletableFuture.completedFuture(List.of());
         }
         Configuration config = spec.change().config().get();
         RolloutContext place = first.get();
-        return Futures.all(ConfigReferences.replaced(place.old().get(), config, spec.app()).stream()
+        return Futures.all(ConfigReferences.replaced(place.oldTemplate().get(), config, spec.app()).stream()
                         .map(name -> KubeCalls.find(place.cluster(), Kind.CONFIG_MAP, spec.namespace(), name))
                         .toList())
                 .thenApply(found -> ConfigDiff.of(

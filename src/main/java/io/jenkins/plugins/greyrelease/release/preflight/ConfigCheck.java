@@ -44,8 +44,8 @@ public final class ConfigCheck {
     static List<String> warnings(ReleaseSpec spec, Collection<RolloutContext> contexts) {
         return spec.change().config().stream()
                 .flatMap(config -> contexts.stream()
-                        .filter(context -> !context.already())
-                        .flatMap(context -> context.fresh().stream())
+                        .filter(context -> !context.alreadyReleased())
+                        .flatMap(context -> context.newTemplate().stream())
                         .flatMap(template -> Stream.concat(
                                 ConfigVariables.warning(config, template, spec.app()).stream(),
                                 new ConfigSubPaths(config, template, spec.app()).warnings().stream())))
@@ -55,26 +55,28 @@ public final class ConfigCheck {
 
     /** Returns one sentence per problem. Fails with a {@link KubeException} if the cluster is unreachable. */
     public CompletableFuture<List<String>> problems(PodTemplateSpec template) {
-        Optional<ConfigMap> fresh = spec.change()
+        Optional<ConfigMap> newConfigMap = spec.change()
                 .config()
-                .map(each -> each.object(spec.namespace(), spec.app(), ReleaseLabels.ofConfig(spec.app(), release)));
-        List<CompletableFuture<Optional<String>>> asked = new ArrayList<>();
-        fresh.ifPresent(map -> asked.add(written(map)));
+                .map(each ->
+                        each.toConfigMap(spec.namespace(), spec.app(), ReleaseLabels.ofConfig(spec.app(), release)));
+        List<CompletableFuture<Optional<String>>> checks = new ArrayList<>();
+        newConfigMap.ifPresent(map -> checks.add(checkWritable(map)));
         ConfigReferences.names(template).stream()
                 .filter(name -> Configuration.isReleased(spec.app(), name))
-                .filter(name -> fresh.filter(map -> map.getMetadata().getName().equals(name))
+                .filter(name -> newConfigMap
+                        .filter(map -> map.getMetadata().getName().equals(name))
                         .isEmpty())
-                .forEach(name -> asked.add(there(name)));
+                .forEach(name -> checks.add(checkExists(name)));
         List<String> missingFiles = spec.change()
                 .config()
                 .map(config -> new ConfigSubPaths(config, template, spec.app()).problems())
                 .orElse(List.of());
-        return Futures.all(asked).thenApply(found -> Stream.concat(
+        return Futures.all(checks).thenApply(found -> Stream.concat(
                         missingFiles.stream(), found.stream().flatMap(Optional::stream))
                 .toList());
     }
 
-    private CompletableFuture<Optional<String>> there(String name) {
+    private CompletableFuture<Optional<String>> checkExists(String name) {
         return KubeCalls.find(cluster, Kind.CONFIG_MAP, spec.namespace(), name)
                 .thenApply(found -> found.isPresent()
                         ? Optional.empty()
@@ -83,7 +85,7 @@ public final class ConfigCheck {
                                 + " configuration again, with config"));
     }
 
-    private CompletableFuture<Optional<String>> written(ConfigMap map) {
+    private CompletableFuture<Optional<String>> checkWritable(ConfigMap map) {
         String name = map.getMetadata().getName();
         return KubeCalls.find(cluster, Kind.CONFIG_MAP, spec.namespace(), name)
                 .thenCompose(found -> found.isPresent()
@@ -92,21 +94,21 @@ public final class ConfigCheck {
                                         ? Optional.empty()
                                         : Optional.of("configmap/" + name + " is there with other data than its name"
                                                 + " says: somebody has changed it. Delete it, and release again"))
-                        : tried(map));
+                        : dryRunCreate(map));
     }
 
-    private CompletableFuture<Optional<String>> tried(ConfigMap map) {
-        String what = "create configmap/" + map.getMetadata().getName();
+    private CompletableFuture<Optional<String>> dryRunCreate(ConfigMap map) {
+        String operation = "create configmap/" + map.getMetadata().getName();
         return cluster.create(Kind.CONFIG_MAP, map, WriteOptions.DRY_RUN).handle((answer, failure) -> {
             if (failure == null) {
                 return Optional.empty();
             }
-            KubeException cause = KubeCalls.cause(cluster.name(), what, failure);
+            KubeException cause = KubeCalls.cause(cluster.name(), operation, failure);
             if (cause.passing()) {
                 throw new CompletionException(cause);
             }
-            return Optional.of("the API server refuses to " + what + ", the new configuration (" + cause.getMessage()
-                    + "); change what it objects to, or the rule that forbids it");
+            return Optional.of("the API server refuses to " + operation + ", the new configuration ("
+                    + cause.getMessage() + "); change what it objects to, or the rule that forbids it");
         });
     }
 

@@ -11,12 +11,12 @@ public final class DryRuns {
     private DryRuns() {}
 
     /** Returns the problem for a rejected dry run. Throws if the failure is transient. */
-    public static List<String> refused(Cluster cluster, String what, Throwable failure) {
-        KubeException cause = KubeCalls.cause(cluster.name(), what, failure);
+    public static List<String> refused(Cluster cluster, String operation, Throwable failure) {
+        KubeException cause = KubeCalls.cause(cluster.name(), operation, failure);
         if (cause.passing()) {
             throw new CompletionException(cause);
         }
-        return List.of("the API server refuses to " + what + " (" + cause.getMessage()
+        return List.of("the API server refuses to " + operation + " (" + cause.getMessage()
                 + "); change what it objects to, or the rule that forbids it");
     }
 }

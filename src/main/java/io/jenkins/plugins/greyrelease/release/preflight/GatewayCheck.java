@@ -28,18 +28,18 @@ final class GatewayCheck {
     private final TrafficRoute<?> route;
     private final Division division;
     /** The required Gateway features, each with the advice to give if it is missing. */
-    private final Map<String, String> needs;
+    private final Map<String, String> requiredFeatures;
 
     GatewayCheck(Cluster cluster, TrafficRoute<?> route, Division division) {
         this.cluster = cluster;
         this.route = route;
         this.division = division;
-        this.needs = new TreeMap<>(route.needs(division));
+        this.requiredFeatures = new TreeMap<>(route.needs(division));
     }
 
     /** Returns one sentence for each Gateway that lacks a feature. */
     CompletableFuture<List<String>> problems() {
-        if (needs.isEmpty()) {
+        if (requiredFeatures.isEmpty()) {
             return CompletableFuture.completedFuture(List.of());
         }
         return Futures.all(route.gateways().stream().map(this::problem).toList())
@@ -50,7 +50,7 @@ final class GatewayCheck {
         return cluster.get(Kind.GATEWAY, gateway.namespace(), gateway.name())
                 .thenCompose(found -> cluster.get(Kind.GATEWAY_CLASS, null, found.get("spec", "gatewayClassName")))
                 .thenApply(found -> problem(gateway, found))
-                .exceptionally(failure -> unread(gateway, Causes.of(failure)));
+                .exceptionally(failure -> onReadFailure(gateway, Causes.of(failure)));
     }
 
     private Optional<String> problem(GatewayName gateway, GenericKubernetesResource gatewayClass) {
@@ -59,7 +59,7 @@ final class GatewayCheck {
         if (listed == null) {
             return unknown(gateway, name + " has no status.supportedFeatures");
         }
-        Map<String, String> missing = new TreeMap<>(needs);
+        Map<String, String> missing = new TreeMap<>(requiredFeatures);
         // Gateway API 1.1 lists strings; later versions list objects with a name.
         listed.forEach(feature ->
                 missing.remove(String.valueOf(feature instanceof Map<?, ?> map ? map.get("name") : feature)));
@@ -71,7 +71,7 @@ final class GatewayCheck {
     }
 
     /** A Gateway that does not exist routes no requests, so it is not a problem. */
-    private Optional<String> unread(GatewayName gateway, Throwable cause) {
+    private Optional<String> onReadFailure(GatewayName gateway, Throwable cause) {
         Reason reason = cause instanceof KubeException kube ? kube.reason() : null;
         if (reason == Reason.NOT_FOUND) {
             return Optional.empty();
@@ -84,11 +84,11 @@ final class GatewayCheck {
     }
 
     /** If support is unknown, only mirroring is rejected, because it can break regular requests. */
-    private Optional<String> unknown(GatewayName gateway, String why) {
+    private Optional<String> unknown(GatewayName gateway, String reason) {
         return division.mirror() == 0
                 ? Optional.empty()
                 : Optional.of(through(gateway) + ", and nothing tells whether that supports "
-                        + String.join(", ", needs.keySet()) + ": " + why
+                        + String.join(", ", requiredFeatures.keySet()) + ": " + reason
                         + ". Without 'mirror' the release needs no answer");
     }
 

@@ -27,12 +27,12 @@ final class IdlePatch {
      * Returns the rejection, or empty if the patch changes something, accompanies another change, or was just released.
      */
     static CompletableFuture<Optional<Result>> refused(
-            ReleaseSpec spec, Collection<FleetMember> clusters, List<PreflightResult> answers) {
+            ReleaseSpec spec, Collection<FleetMember> clusters, List<PreflightResult> results) {
         Change change = spec.change();
-        boolean alone = change.patch().isPresent()
+        boolean patchOnly = change.patch().isPresent()
                 && change.code().isEmpty()
                 && change.config().isEmpty();
-        if (!alone || !answers.stream().allMatch(PreflightResult.Done.class::isInstance)) {
+        if (!patchOnly || !results.stream().allMatch(PreflightResult.Done.class::isInstance)) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
         return Futures.all(clusters.stream()
@@ -40,7 +40,7 @@ final class IdlePatch {
                                         member.cluster(),
                                         Kind.CONFIG_MAP,
                                         spec.namespace(),
-                                        ReleaseLabels.own(spec.app()))
+                                        ReleaseLabels.objectName(spec.app()))
                                 .thenApply(record -> ReleaseSpecJson.isOf(record, change)))
                         .toList())
                 .thenApply(released -> released.contains(true)

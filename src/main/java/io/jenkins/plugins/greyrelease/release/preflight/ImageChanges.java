@@ -20,38 +20,40 @@ public final class ImageChanges {
     private ImageChanges() {}
 
     /** Returns warnings about changes that look unintended, grouped by cluster. */
-    static List<String> doubts(Collection<RolloutContext> places) {
-        return lines(places, (before, after) -> Message.texts(doubts(before, after)));
+    static List<String> warnings(Collection<RolloutContext> contexts) {
+        return lines(contexts, (before, after) -> Message.texts(warnings(before, after)));
     }
 
     /** Returns warnings about images from a different repository or without a tag, grouped by cluster. */
-    public static List<String> fromElsewhere(Collection<RolloutContext> places) {
-        return lines(places, (before, after) -> Message.texts(fromElsewhere(before, after)));
+    public static List<String> fromElsewhere(Collection<RolloutContext> contexts) {
+        return lines(contexts, (before, after) -> Message.texts(fromElsewhere(before, after)));
     }
 
     /**
      * Describes the image changes of all clusters. A line that applies only to some clusters starts with their names.
      */
-    public static List<String> of(String app, Collection<RolloutContext> places) {
-        return lines(places, (before, after) -> changed(app, before, after));
+    public static List<String> of(String app, Collection<RolloutContext> contexts) {
+        return lines(contexts, (before, after) -> changed(app, before, after));
     }
 
     /** Old and new images of each cluster whose templates before and after are known. */
-    public static Map<String, ImageChange> byCluster(Collection<RolloutContext> places) {
+    public static Map<String, ImageChange> byCluster(Collection<RolloutContext> contexts) {
         Map<String, ImageChange> changes = new LinkedHashMap<>();
-        places.stream()
-                .filter(place -> place.old().isPresent() && place.fresh().isPresent())
+        contexts.stream()
+                .filter(context -> context.oldTemplate().isPresent()
+                        && context.newTemplate().isPresent())
                 .forEach(place -> changes.put(
-                        place.name(), change(place.old().get(), place.fresh().get())));
+                        place.name(),
+                        change(place.oldTemplate().get(), place.newTemplate().get())));
         return changes;
     }
 
     private static ImageChange change(PodTemplateSpec before, PodTemplateSpec after) {
-        List<String> old = PodImages.of(before);
-        List<String> fresh = PodImages.of(after);
-        return old.equals(fresh)
-                ? new ImageChange(String.join(" ", old), String.join(" ", fresh))
-                : new ImageChange(without(old, fresh), without(fresh, old));
+        List<String> oldImages = PodImages.of(before);
+        List<String> newImages = PodImages.of(after);
+        return oldImages.equals(newImages)
+                ? new ImageChange(String.join(" ", oldImages), String.join(" ", newImages))
+                : new ImageChange(without(oldImages, newImages), without(newImages, oldImages));
     }
 
     private static String without(List<String> images, List<String> others) {
@@ -63,18 +65,19 @@ public final class ImageChanges {
      * starts with their names.
      */
     static List<String> lines(
-            Collection<RolloutContext> places, BiFunction<PodTemplateSpec, PodTemplateSpec, List<String>> each) {
-        List<RolloutContext> begun = places.stream()
-                .filter(place -> !place.already()
-                        && place.old().isPresent()
-                        && place.fresh().isPresent())
+            Collection<RolloutContext> contexts, BiFunction<PodTemplateSpec, PodTemplateSpec, List<String>> each) {
+        List<RolloutContext> changing = contexts.stream()
+                .filter(context -> !context.alreadyReleased()
+                        && context.oldTemplate().isPresent()
+                        && context.newTemplate().isPresent())
                 .toList();
         Map<String, List<String>> clusters = new LinkedHashMap<>();
-        begun.forEach(place -> each.apply(place.old().get(), place.fresh().get())
+        changing.forEach(place -> each.apply(
+                        place.oldTemplate().get(), place.newTemplate().get())
                 .forEach(line -> clusters.computeIfAbsent(line, same -> new ArrayList<>())
                         .add(place.name())));
         return clusters.entrySet().stream()
-                .map(line -> line.getValue().size() == begun.size()
+                .map(line -> line.getValue().size() == changing.size()
                         ? line.getKey()
                         : String.join(", ", line.getValue()) + ": " + line.getKey())
                 .toList();
@@ -85,13 +88,13 @@ public final class ImageChanges {
      * container first.
      */
     private static List<String> changed(String app, PodTemplateSpec before, PodTemplateSpec after) {
-        Map<String, String> old = images(before);
+        Map<String, String> oldImages = images(before);
         Map<String, List<String>> where = new LinkedHashMap<>();
-        Stream.concat(PodImages.ownFirst(app, after).stream(), PodImages.inits(after.getSpec()))
-                .filter(each -> changes(old, each))
+        Stream.concat(PodImages.mainContainerFirst(app, after).stream(), PodImages.initContainers(after.getSpec()))
+                .filter(each -> changes(oldImages, each))
                 .forEach(each -> where.computeIfAbsent(
-                                old.get(each.getName()) + " → " + each.getImage(), same -> new ArrayList<>())
-                        .add(words(after, each).text()));
+                                oldImages.get(each.getName()) + " → " + each.getImage(), same -> new ArrayList<>())
+                        .add(describe(after, each).text()));
         return where.entrySet().stream()
                 .map(each -> each.getKey() + " in " + String.join(", ", each.getValue()))
                 .toList();
@@ -101,61 +104,61 @@ public final class ImageChanges {
      * Warns about images from a different repository or without a tag, and about containers that keep an old image of a
      * repository that other containers update.
      */
-    static List<Message> doubts(PodTemplateSpec before, PodTemplateSpec after) {
+    static List<Message> warnings(PodTemplateSpec before, PodTemplateSpec after) {
         return Stream.concat(
                         fromElsewhere(before, after).stream(),
-                        left(before, after).stream().map(Message::plain))
+                        leftOnOldImage(before, after).stream().map(Message::plain))
                 .toList();
     }
 
     private static List<Message> fromElsewhere(PodTemplateSpec before, PodTemplateSpec after) {
-        Map<String, String> old = images(before);
+        Map<String, String> oldImages = images(before);
         Stream<Message> elsewhere = all(after)
-                .filter(each -> changes(old, each))
-                .filter(each -> !PodImages.path(old.get(each.getName())).equals(PodImages.path(each.getImage())))
+                .filter(each -> changes(oldImages, each))
+                .filter(each -> !PodImages.path(oldImages.get(each.getName())).equals(PodImages.path(each.getImage())))
                 .map(each -> Message.of(
                         "briefing.other-repository",
                         "another repository than the one that runs: {0} has {1} and gets {2}",
-                        words(after, each),
-                        PodImages.repository(old.get(each.getName())),
+                        describe(after, each),
+                        PodImages.repository(oldImages.get(each.getName())),
                         PodImages.repository(each.getImage())));
         Stream<Message> untagged = all(after)
-                .filter(each -> changes(old, each))
-                .filter(each -> isNamed(old.get(each.getName())) && !isNamed(each.getImage()))
+                .filter(each -> changes(oldImages, each))
+                .filter(each -> hasTagOrDigest(oldImages.get(each.getName())) && !hasTagOrDigest(each.getImage()))
                 .map(each -> Message.of(
                         "briefing.no-tag",
                         "no tag: {0} gets {1}, which is whatever 'latest' is when a pod starts",
-                        words(after, each),
+                        describe(after, each),
                         each.getImage()));
         return Stream.concat(elsewhere, untagged).toList();
     }
 
     /** Whether an image has a tag or a digest. */
-    private static boolean isNamed(String image) {
+    private static boolean hasTagOrDigest(String image) {
         return image.substring(image.lastIndexOf('/') + 1).matches(".*[:@].*");
     }
 
-    private static List<String> left(PodTemplateSpec before, PodTemplateSpec after) {
-        Map<String, String> old = images(before);
-        List<String> fresh = all(after)
-                .filter(each -> changes(old, each))
+    private static List<String> leftOnOldImage(PodTemplateSpec before, PodTemplateSpec after) {
+        Map<String, String> oldImages = images(before);
+        List<String> newImages = all(after)
+                .filter(each -> changes(oldImages, each))
                 .map(Container::getImage)
                 .toList();
-        List<String> repositories = fresh.stream().map(PodImages::path).toList();
+        List<String> repositories = newImages.stream().map(PodImages::path).toList();
         return all(after)
-                .filter(each -> String.valueOf(each.getImage()).equals(old.get(each.getName())))
+                .filter(each -> String.valueOf(each.getImage()).equals(oldImages.get(each.getName())))
                 .filter(each ->
-                        repositories.contains(PodImages.path(each.getImage())) && !fresh.contains(each.getImage()))
-                .map(each -> words(after, each) + " stays on " + each.getImage())
+                        repositories.contains(PodImages.path(each.getImage())) && !newImages.contains(each.getImage()))
+                .map(each -> describe(after, each) + " stays on " + each.getImage())
                 .toList();
     }
 
     private static Stream<Container> all(PodTemplateSpec template) {
-        return Stream.concat(template.getSpec().getContainers().stream(), PodImages.inits(template.getSpec()));
+        return Stream.concat(template.getSpec().getContainers().stream(), PodImages.initContainers(template.getSpec()));
     }
 
-    private static boolean changes(Map<String, String> old, Container container) {
-        String was = old.get(container.getName());
+    private static boolean changes(Map<String, String> oldImages, Container container) {
+        String was = oldImages.get(container.getName());
         return was != null && !was.equals(container.getImage());
     }
 
@@ -165,8 +168,8 @@ public final class ImageChanges {
                 .collect(Collectors.toMap(Container::getName, Container::getImage, (one, other) -> one));
     }
 
-    private static Message words(PodTemplateSpec template, Container container) {
-        boolean init = PodImages.inits(template.getSpec())
+    private static Message describe(PodTemplateSpec template, Container container) {
+        boolean init = PodImages.initContainers(template.getSpec())
                 .anyMatch(each -> each.getName().equals(container.getName()));
         return init
                 ? Message.of("briefing.init-container", "init container {0}", container.getName())

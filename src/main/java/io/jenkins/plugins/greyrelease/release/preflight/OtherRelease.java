@@ -32,38 +32,38 @@ public final class OtherRelease {
     public static final String SUPERSEDE = "say supersede: true (grey run --supersede), which rolls it back first";
 
     /** A Lease that has not been renewed for this long belongs to a dead process. Affects only the message. */
-    private static final Duration GONE = Duration.ofMinutes(2);
+    private static final Duration STALE_LEASE_AGE = Duration.ofMinutes(2);
 
     private final Cluster cluster;
-    private final ReleaseSpec asked;
+    private final ReleaseSpec requested;
     private final HasMetadata stable;
     private final Instant now;
 
     /**
-     * @param asked the requested release, as resolved for this cluster
+     * @param requested the requested release, as resolved for this cluster
      * @param stable the workload with the other release's labels
      */
-    public OtherRelease(Cluster cluster, ReleaseSpec asked, HasMetadata stable, Instant now) {
+    public OtherRelease(Cluster cluster, ReleaseSpec requested, HasMetadata stable, Instant now) {
         this.cluster = cluster;
-        this.asked = asked;
+        this.requested = requested;
         this.stable = stable;
         this.now = now;
     }
 
     /** The description for each cluster that is in another release, by its name. Never fails. */
-    static CompletableFuture<Map<String, Message>> words(
+    static CompletableFuture<Map<String, Message>> describe(
             Map<String, FleetMember> clusters,
             ReleaseSpec spec,
             List<PreflightResult.InProgress> others,
-            ProcessContext engine) {
+            ProcessContext process) {
         CompletableFuture<Map<String, Message>> all = CompletableFuture.completedFuture(new TreeMap<>());
         for (PreflightResult.InProgress busy : others) {
             FleetMember member = clusters.get(busy.cluster());
-            ReleaseSpec here = engine.supply().in(member.spec(), spec);
-            Instant now = engine.scheduler().now();
+            ReleaseSpec localSpec = process.imageSources().in(member.spec(), spec);
+            Instant now = process.scheduler().now();
             all = all.thenCombine(
-                    new OtherRelease(member.cluster(), here, busy.stable(), now).words(), (map, words) -> {
-                        map.put(busy.cluster(), words);
+                    new OtherRelease(member.cluster(), localSpec, busy.stable(), now).words(), (map, description) -> {
+                        map.put(busy.cluster(), description);
                         return map;
                     });
         }
@@ -73,22 +73,23 @@ public final class OtherRelease {
     /** Never fails: what cannot be read is left out. */
     public CompletableFuture<Message> words() {
         String release = Workloads.label(stable, ReleaseLabels.RELEASE);
-        CompletableFuture<String> origin = ReleaseOrigin.find(cluster, asked.namespace(), asked.app(), release)
-                .thenApply(found -> found.map(each -> ", " + each.words()).orElse(""))
+        CompletableFuture<String> origin = ReleaseOrigin.find(cluster, requested.namespace(), requested.app(), release)
+                .thenApply(found -> found.map(each -> ", " + each.describe()).orElse(""))
                 .exceptionally(failure -> "");
         CompletableFuture<Optional<String>> driver = KubeCalls.find(
-                        cluster, Kind.LEASE, asked.namespace(), ReleaseLabels.own(asked.app()))
+                        cluster, Kind.LEASE, requested.namespace(), ReleaseLabels.objectName(requested.app()))
                 .thenApply(lease -> Optional.of(driver(lease)))
                 .exceptionally(failure -> Optional.empty());
-        return origin.thenCombine(driver, (begun, drives) -> {
-            boolean left = drives.filter(String::isEmpty).isPresent();
+        return origin.thenCombine(driver, (originText, owner) -> {
+            boolean ownerless = owner.filter(String::isEmpty).isPresent();
             return Message.inCluster(
                     cluster.name(),
-                    "release " + release + " of " + asked.app() + " is under way" + begun
-                            + (left
+                    "release " + release + " of " + requested.app() + " is under way" + originText
+                            + (ownerless
                                     ? ", and nobody drives it"
-                                    : drives.map(each -> ", driven by " + each).orElse("")) + ". "
-                            + advice(left));
+                                    : owner.map(each -> ", driven by " + each).orElse(""))
+                            + ". "
+                            + advice(ownerless));
         });
     }
 
@@ -96,16 +97,20 @@ public final class OtherRelease {
     private String driver(Optional<Lease> lease) {
         return lease.map(Lease::getSpec)
                 .filter(spec -> spec.getRenewTime() == null
-                        || spec.getRenewTime().toInstant().plus(GONE).isAfter(now.truncatedTo(ChronoUnit.SECONDS)))
+                        || spec.getRenewTime()
+                                .toInstant()
+                                .plus(STALE_LEASE_AGE)
+                                .isAfter(now.truncatedTo(ChronoUnit.SECONDS)))
                 .map(spec -> Objects.toString(spec.getHolderIdentity(), ""))
                 .orElse("");
     }
 
-    private String advice(boolean left) {
-        String back = "roll that release back (grey rollback --app " + asked.namespace() + "/" + asked.app()
-                + ", or on the page of its run)";
-        return RequestedTemplate.isOrigin(asked.change(), stable)
-                ? "What is asked for is the version that ran before it: " + back + ", or " + SUPERSEDE
-                : (left ? "Run that one again to go on with it, " : "Wait for its end, ") + back + ", or " + SUPERSEDE;
+    private String advice(boolean ownerless) {
+        String rollbackAdvice = "roll that release back (grey rollback --app " + requested.namespace() + "/"
+                + requested.app() + ", or on the page of its run)";
+        return RequestedTemplate.isOrigin(requested.change(), stable)
+                ? "What is asked for is the version that ran before it: " + rollbackAdvice + ", or " + SUPERSEDE
+                : (ownerless ? "Run that one again to go on with it, " : "Wait for its end, ") + rollbackAdvice
+                        + ", or " + SUPERSEDE;
     }
 }

@@ -17,12 +17,12 @@ import java.util.List;
 final class PassedWaves {
     private PassedWaves() {}
 
-    /** @param places the clusters of the waves that have pods */
-    static int of(List<Wave> waves, List<RolloutContext> places) {
-        int proven = places.stream().mapToInt(PassedWaves::byLabels).max().orElse(0);
-        List<RolloutContext> ended = places.stream().filter(PassedWaves::ends).toList();
-        List<RolloutContext> open = places.stream()
-                .filter(place -> !ends(place) && place.standing().stage() != Stage.NEW)
+    /** @param contexts the clusters of the waves that have pods */
+    static int of(List<Wave> waves, List<RolloutContext> contexts) {
+        int proven = contexts.stream().mapToInt(PassedWaves::byLabels).max().orElse(0);
+        List<RolloutContext> ended = contexts.stream().filter(PassedWaves::ends).toList();
+        List<RolloutContext> open = contexts.stream()
+                .filter(context -> !ends(context) && context.progress().stage() != Stage.NEW)
                 .toList();
         int passed = proven;
         for (Wave wave : waves) {
@@ -41,18 +41,18 @@ final class PassedWaves {
         return (int) waves.stream().filter(wave -> wave.batch() <= batch).count();
     }
 
-    private static int byLabels(RolloutContext place) {
-        return place.standing().stage() == Stage.PROMOTING || place.check().passed()
-                ? place.batch()
-                : place.batch() - 1;
+    private static int byLabels(RolloutContext context) {
+        return context.progress().stage() == Stage.PROMOTING || context.check().passed()
+                ? context.batch()
+                : context.batch() - 1;
     }
 
-    private static boolean ends(RolloutContext place) {
-        Stage stage = place.standing().stage();
-        return stage == Stage.PROMOTING || stage == Stage.NEW && !place.already();
+    private static boolean ends(RolloutContext context) {
+        Stage stage = context.progress().stage();
+        return stage == Stage.PROMOTING || stage == Stage.NEW && !context.alreadyReleased();
     }
 
-    private static boolean has(Wave wave, List<RolloutContext> places) {
-        return places.stream().anyMatch(place -> wave.in(place.name()).isPresent());
+    private static boolean has(Wave wave, List<RolloutContext> contexts) {
+        return contexts.stream().anyMatch(context -> wave.in(context.name()).isPresent());
     }
 }

@@ -38,17 +38,17 @@ import java.util.stream.Stream;
 public final class PreflightAnswers {
     private final ReleaseSpec spec;
     private final List<PreflightResult> all;
-    private final List<InProgress> underWay;
+    private final List<InProgress> inProgress;
     private final List<InProgress> missed;
     /**
      * The request that belongs to each plan label found in the clusters. A label without one belongs to another
      * release.
      */
-    private final Map<String, PlanRequest> named = new TreeMap<>();
+    private final Map<String, PlanRequest> requestsByPlan = new TreeMap<>();
 
-    private final Optional<Message> back;
-    private final List<ExcludedCluster> leftOut;
-    private final List<PreflightResult> takingPart;
+    private final Optional<Message> rollbackReason;
+    private final List<ExcludedCluster> excluded;
+    private final List<PreflightResult> participating;
     /** Clusters of the release that are no longer in the fleet and have not been excluded. */
     private final List<String> gone;
 
@@ -74,13 +74,13 @@ public final class PreflightAnswers {
         this.missed = busy.stream()
                 .filter(each -> noted.stream().anyMatch(note -> note.is(each.cluster(), release(each))))
                 .toList();
-        this.underWay = busy.stream().filter(each -> !missed.contains(each)).toList();
-        underWay.stream().map(PreflightAnswers::plan).distinct().forEach(plan -> PlanBinding.named(plan, spec)
-                .ifPresent(request -> named.put(plan, request)));
-        this.back = goesBack();
-        this.leftOut = leftOut(noted, absent, now);
-        Set<String> out = leftOut.stream().map(ExcludedCluster::cluster).collect(Collectors.toSet());
-        this.takingPart =
+        this.inProgress = busy.stream().filter(each -> !missed.contains(each)).toList();
+        inProgress.stream().map(PreflightAnswers::plan).distinct().forEach(plan -> PlanBinding.matching(plan, spec)
+                .ifPresent(request -> requestsByPlan.put(plan, request)));
+        this.rollbackReason = findRollbackReason();
+        this.excluded = leftOut(noted, absent, now);
+        Set<String> out = excluded.stream().map(ExcludedCluster::cluster).collect(Collectors.toSet());
+        this.participating =
                 all.stream().filter(each -> !out.contains(each.cluster())).toList();
         this.gone = absent.stream().filter(each -> !out.contains(each)).toList();
     }
@@ -91,17 +91,17 @@ public final class PreflightAnswers {
 
     /** Returns the ID of the release in progress, if any. */
     Optional<String> release() {
-        return underWay.stream().map(PreflightAnswers::release).findFirst();
+        return inProgress.stream().map(PreflightAnswers::release).findFirst();
     }
 
     /** Returns the request to plan with, without the excluded clusters. */
     PlanRequest request() {
-        PlanRequest asked = underWay.stream()
-                .flatMap(each -> Stream.ofNullable(named.get(plan(each))))
+        PlanRequest requested = inProgress.stream()
+                .flatMap(each -> Stream.ofNullable(requestsByPlan.get(plan(each))))
                 .findFirst()
-                .orElseGet(() -> PlanBinding.of(spec.inThoseLeft()));
-        List<String> left = takingPart.stream().map(PreflightResult::cluster).toList();
-        return asked.clusters().equals(left) ? asked : asked.in(left);
+                .orElseGet(() -> PlanBinding.of(spec.inRemainingClusters()));
+        List<String> left = participating.stream().map(PreflightResult::cluster).toList();
+        return requested.clusters().equals(left) ? requested : requested.in(left);
     }
 
     /**
@@ -109,7 +109,7 @@ public final class PreflightAnswers {
      * value.
      */
     String plan() {
-        return underWay.stream()
+        return inProgress.stream()
                 .map(PreflightAnswers::plan)
                 .findFirst()
                 .orElseGet(() -> PlanBinding.label(request().hash()));
@@ -123,34 +123,35 @@ public final class PreflightAnswers {
      * Returns the reason if a cluster's labels show that the release must roll back from the start, and otherwise
      * empty.
      */
-    Optional<Message> back() {
-        return back;
+    Optional<Message> rollbackReason() {
+        return rollbackReason;
     }
 
-    private Optional<Message> goesBack() {
-        Stream<Message> begun = underWay.stream()
+    private Optional<Message> findRollbackReason() {
+        Stream<Message> begun = inProgress.stream()
                 .filter(each -> Workloads.rollsBackEverywhere(each.stable()))
                 .map(each -> Message.plain("it was rolling back already when this run began"));
-        return Stream.concat(begun, underWay.stream().flatMap(each -> ordered(each.stable(), spec).stream()))
+        return Stream.concat(begun, inProgress.stream().flatMap(each -> pendingRollback(each.stable(), spec).stream()))
                 .findFirst();
     }
 
     /** Returns the reason of a rollback command that no process has executed yet. */
-    public static Optional<Message> ordered(HasMetadata stable, ReleaseSpec spec) {
+    public static Optional<Message> pendingRollback(HasMetadata stable, ReleaseSpec spec) {
         return CommandLabel.read(Workloads.label(stable, ReleaseLabels.ASKED))
-                .filter(order -> order.command() == Command.ROLL_BACK_NOW
-                        || order.command() == Command.ABORT && spec.failures().onAbort() == OnFailure.ROLLBACK)
+                .filter(commandLabel -> commandLabel.command() == Command.ROLL_BACK_NOW
+                        || commandLabel.command() == Command.ABORT
+                                && spec.failures().onAbort() == OnFailure.ROLLBACK)
                 .map(order -> CommandLabel.rollbackReason(order.command(), order.by()));
     }
 
     /** Returns the results of the participating clusters, in release order. */
-    List<PreflightResult> takingPart() {
-        return takingPart;
+    List<PreflightResult> participating() {
+        return participating;
     }
 
     /** Returns the excluded clusters. In a rollback, these include clusters that are no longer in the fleet. */
-    List<ExcludedCluster> leftOut() {
-        return leftOut;
+    List<ExcludedCluster> excluded() {
+        return excluded;
     }
 
     private List<ExcludedCluster> leftOut(List<ExcludedCluster> notes, List<String> absent, Instant now) {
@@ -160,7 +161,8 @@ public final class PreflightAnswers {
             notes.stream()
                     .filter(note -> note.is(cluster, release))
                     .findFirst()
-                    .or(() -> back.filter(why -> absent.contains(cluster))
+                    .or(() -> rollbackReason
+                            .filter(why -> absent.contains(cluster))
                             .map(why -> new ExcludedCluster(cluster, release, now, "not in the fleet any more")))
                     .ifPresent(out::add);
         }
@@ -169,10 +171,10 @@ public final class PreflightAnswers {
 
     /** Returns the clusters that are in a different release, or in one with a different plan. */
     List<InProgress> others() {
-        return underWay.stream().map(PreflightAnswers::release).distinct().count() > 1
-                ? underWay
-                : underWay.stream()
-                        .filter(each -> !named.containsKey(plan(each)))
+        return inProgress.stream().map(PreflightAnswers::release).distinct().count() > 1
+                ? inProgress
+                : inProgress.stream()
+                        .filter(each -> !requestsByPlan.containsKey(plan(each)))
                         .toList();
     }
 
@@ -183,7 +185,7 @@ public final class PreflightAnswers {
      * @param hasBegun whether the release is known to have started
      */
     Optional<Result> obstacle(Function<InProgress, Message> other, Fleet fleet, boolean hasBegun) {
-        if (underWay.isEmpty() && !missed.isEmpty()) {
+        if (inProgress.isEmpty() && !missed.isEmpty()) {
             String release = release(missed.get(0));
             return Optional.of(new Result.Missed(
                     release,
@@ -193,48 +195,48 @@ public final class PreflightAnswers {
                             .toList()));
         }
         TreeSet<String> ids =
-                new TreeSet<>(underWay.stream().map(PreflightAnswers::release).toList());
+                new TreeSet<>(inProgress.stream().map(PreflightAnswers::release).toList());
         List<InProgress> others = others();
         if (!others.isEmpty()) {
             return Optional.of(
                     new Result.Busy(ids.first(), others.stream().map(other).toList()));
         }
         if (!ids.isEmpty()) {
-            return goingOn(ids.first());
+            return resumeObstacle(ids.first());
         }
-        return hasBegun && waitsForSilent() ? Optional.of(unanswered(true)) : beginning(fleet);
+        return hasBegun && waitsForUnreachable() ? Optional.of(unanswered(true)) : startObstacle(fleet);
     }
 
     /**
      * Whether a started release must wait although no reachable cluster has its labels. A rollback to an earlier
      * version waits only if no cluster is reachable.
      */
-    private boolean waitsForSilent() {
-        boolean others = silent().size() < takingPart.size();
-        return gone.isEmpty() && !silent().isEmpty() && !(others && spec.change() instanceof Change.Earlier);
+    private boolean waitsForUnreachable() {
+        boolean others = unreachable().size() < participating.size();
+        return gone.isEmpty() && !unreachable().isEmpty() && !(others && spec.change() instanceof Change.Earlier);
     }
 
-    private Optional<Result> beginning(Fleet fleet) {
+    private Optional<Result> startObstacle(Fleet fleet) {
         List<Message> refused = new ArrayList<>();
         if (!gone.isEmpty()) {
             refused.add(Message.plain(unknown(gone, fleet)));
         }
         for (PreflightResult answer : all) {
-            if (answer instanceof PreflightResult.Refused no) {
-                no.problems().forEach(problem -> refused.add(Message.inCluster(no.cluster(), problem)));
+            if (answer instanceof PreflightResult.Refused rejection) {
+                rejection.problems().forEach(problem -> refused.add(Message.inCluster(rejection.cluster(), problem)));
             }
         }
-        if (refused.isEmpty() && !waitsInVain()) {
-            return silent().isEmpty() ? Optional.empty() : Optional.of(unanswered(false));
+        if (refused.isEmpty() && !needsUserAction()) {
+            return unreachable().isEmpty() ? Optional.empty() : Optional.of(unanswered(false));
         }
-        silent().forEach(each -> refused.add(each.cause().message()));
+        unreachable().forEach(each -> refused.add(each.cause().message()));
         return Optional.of(new Result.Refused(refused));
     }
 
     /** Whether a cluster will stay unreachable until a user intervenes. A rollback starts without such a cluster. */
-    private boolean waitsInVain() {
+    private boolean needsUserAction() {
         return !(spec.change() instanceof Change.Earlier)
-                && silent().stream().anyMatch(each -> each.cause().reason() == Reason.UNTRUSTED);
+                && unreachable().stream().anyMatch(each -> each.cause().reason() == Reason.UNTRUSTED);
     }
 
     /** The message for clusters that are not in the fleet. */
@@ -245,8 +247,8 @@ public final class PreflightAnswers {
     }
 
     /** A release in progress resumes even if one of its other clusters would now reject it. That cluster waits. */
-    private Optional<Result> goingOn(String release) {
-        if (back.isPresent()) {
+    private Optional<Result> resumeObstacle(String release) {
+        if (rollbackReason.isPresent()) {
             return Optional.empty();
         }
         if (!gone.isEmpty()) {
@@ -256,18 +258,18 @@ public final class PreflightAnswers {
                     + " is not in the fleet any more. To go on without it: grey resume --without " + clusters
                     + "; to roll the others back: grey rollback"))));
         }
-        return silent().isEmpty() ? Optional.empty() : Optional.of(unanswered(true));
+        return unreachable().isEmpty() ? Optional.empty() : Optional.of(unanswered(true));
     }
 
     private Result unanswered(boolean begun) {
         return new Result.Unanswered(
-                silent().stream().map(each -> each.cause().message()).toList(),
-                silent().stream().map(PreflightResult.NoAnswer::cluster).toList(),
+                unreachable().stream().map(each -> each.cause().message()).toList(),
+                unreachable().stream().map(PreflightResult.NoAnswer::cluster).toList(),
                 begun);
     }
 
-    private List<PreflightResult.NoAnswer> silent() {
-        return takingPart.stream()
+    private List<PreflightResult.NoAnswer> unreachable() {
+        return participating.stream()
                 .flatMap(answer -> answer instanceof PreflightResult.NoAnswer none ? Stream.of(none) : Stream.empty())
                 .toList();
     }

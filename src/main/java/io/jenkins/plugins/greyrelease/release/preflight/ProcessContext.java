@@ -41,7 +41,7 @@ public record ProcessContext(
     }
 
     /** Returns a new {@link ImageSources}, which queries the registries again. */
-    public ImageSources supply() {
+    public ImageSources imageSources() {
         return new ImageSources(registries.get(), scheduler);
     }
 }

@@ -24,20 +24,20 @@ public final class ReleaseRemarks {
      * Old and new images, and anything unexpected: images from another registry, missing pods, fields that are not
      * applied.
      */
-    public static List<String> of(ReleaseSpec spec, Collection<RolloutContext> places) {
+    public static List<String> of(ReleaseSpec spec, Collection<RolloutContext> contexts) {
         return Stream.of(
-                        ImageChanges.of(spec.app(), places),
-                        ImageChanges.doubts(places),
-                        ways(spec, places),
-                        sources(spec, places),
-                        missing(spec, places),
-                        traffic(spec, places),
-                        podless(places),
-                        maxima(places),
-                        ImageChanges.lines(places, (before, after) -> AbruptEnds.of(spec, after)),
-                        notApplied(places),
-                        ConfigCheck.warnings(spec, places),
-                        patched(spec, places).stream()
+                        ImageChanges.of(spec.app(), contexts),
+                        ImageChanges.warnings(contexts),
+                        rollbackOrigins(spec, contexts),
+                        sources(spec, contexts),
+                        missing(spec, contexts),
+                        traffic(spec, contexts),
+                        podless(contexts),
+                        autoscalerLimits(contexts),
+                        ImageChanges.lines(contexts, (before, after) -> AbruptEnds.of(spec, after)),
+                        notApplied(contexts),
+                        ConfigCheck.warnings(spec, contexts),
+                        patched(spec, contexts).stream()
                                 .map(line -> "pod template: " + line)
                                 .toList())
                 .flatMap(List::stream)
@@ -48,14 +48,15 @@ public final class ReleaseRemarks {
      * Returns the lines of the pod template that a patch changes, for the first cluster in which both versions are
      * known.
      */
-    public static List<String> patched(ReleaseSpec spec, Collection<RolloutContext> places) {
-        return places.stream()
-                .filter(place -> spec.change().patch().isPresent())
-                .filter(place -> !place.already()
-                        && place.old().isPresent()
-                        && place.fresh().isPresent())
+    public static List<String> patched(ReleaseSpec spec, Collection<RolloutContext> contexts) {
+        return contexts.stream()
+                .filter(context -> spec.change().patch().isPresent())
+                .filter(place -> !place.alreadyReleased()
+                        && place.oldTemplate().isPresent()
+                        && place.newTemplate().isPresent())
                 .findFirst()
-                .map(place -> TemplateLines.of(place.old().get(), place.fresh().get()))
+                .map(place -> TemplateLines.of(
+                        place.oldTemplate().get(), place.newTemplate().get()))
                 .orElse(List.of());
     }
 
@@ -63,13 +64,13 @@ public final class ReleaseRemarks {
      * If clusters run different versions before a rollback, one line for each version:
      * {@code gd9-a, gd9-b: from shop/cart:3}.
      */
-    private static List<String> ways(ReleaseSpec spec, Collection<RolloutContext> places) {
-        Map<String, List<String>> clusters = alike(
-                places,
-                place -> place.already()
+    private static List<String> rollbackOrigins(ReleaseSpec spec, Collection<RolloutContext> contexts) {
+        Map<String, List<String>> clusters = groupClusters(
+                contexts,
+                context -> context.alreadyReleased()
                         ? "has it already"
                         : "from "
-                                + place.old()
+                                + context.oldTemplate()
                                         .map(PodImages::of)
                                         .map(images -> String.join(", ", images))
                                         .orElse("unknown"));
@@ -84,8 +85,8 @@ public final class ReleaseRemarks {
      * Returns one line for each alternative reference by which clusters pull the new images:
      * {@code gd9-a, gd9-b: image harbor.gd9/…}.
      */
-    static List<String> sources(ReleaseSpec spec, Collection<RolloutContext> places) {
-        Map<String, List<String>> clusters = alike(places, place -> place.brings(spec.change()));
+    static List<String> sources(ReleaseSpec spec, Collection<RolloutContext> contexts) {
+        Map<String, List<String>> clusters = groupClusters(contexts, context -> context.describeChange(spec.change()));
         clusters.remove(PlanBinding.change(spec.change()));
         return clusters.entrySet().stream()
                 .map(each -> String.join(", ", each.getValue()) + ": " + each.getKey())
@@ -96,12 +97,12 @@ public final class ReleaseRemarks {
      * Clusters in which the Deployment's own maxUnavailable allows missing pods:
      * {@code gd9-a: maxUnavailable 1 is agreed, since …}.
      */
-    static List<String> missing(ReleaseSpec spec, Collection<RolloutContext> places) {
+    static List<String> missing(ReleaseSpec spec, Collection<RolloutContext> contexts) {
         if (spec.limits().maxUnavailable().isPresent()) {
             return List.of();
         }
-        Map<String, List<String>> clusters =
-                alike(places, place -> place.limits().surgeLimits().maxUnavailable());
+        Map<String, List<String>> clusters = groupClusters(
+                contexts, context -> context.limits().surgeLimits().maxUnavailable());
         clusters.remove("0");
         return clusters.entrySet().stream()
                 .map(each -> String.join(", ", each.getValue()) + ": pods go before new ones come, maxUnavailable "
@@ -110,13 +111,13 @@ public final class ReleaseRemarks {
     }
 
     /** The shares of requests, and the routes that carry them: {@code gd9-a, gd9-b: changes HTTPRoute/cart}. */
-    private static List<String> traffic(ReleaseSpec spec, Collection<RolloutContext> places) {
+    private static List<String> traffic(ReleaseSpec spec, Collection<RolloutContext> contexts) {
         if (!spec.traffic().setsRoutes()) {
             return List.of();
         }
         List<String> lines =
                 new ArrayList<>(List.of("traffic: " + spec.traffic().describe()));
-        alike(places, RolloutContext::routes).forEach((routes, clusters) -> {
+        groupClusters(contexts, RolloutContext::routes).forEach((routes, clusters) -> {
             if (!routes.isEmpty()) {
                 lines.add(String.join(", ", clusters) + ": changes " + String.join(", ", routes));
             }
@@ -125,16 +126,17 @@ public final class ReleaseRemarks {
     }
 
     /** Clusters where the app has 0 replicas, and what that means for their check. */
-    private static List<String> podless(Collection<RolloutContext> places) {
-        List<String> none = places.stream()
-                .filter(place -> !place.already() && place.limits().desired() == 0)
+    private static List<String> podless(Collection<RolloutContext> contexts) {
+        List<String> none = contexts.stream()
+                .filter(context ->
+                        !context.alreadyReleased() && context.limits().desired() == 0)
                 .map(RolloutContext::name)
                 .toList();
         if (none.isEmpty()) {
             return List.of();
         }
         return List.of(
-                none.size() == places.size()
+                none.size() == contexts.size()
                         ? "no cluster has a pod: there is one check, before anything is changed"
                         : String.join(", ", none) + ": no pods, so no check there; after the clusters with pods");
     }
@@ -145,9 +147,10 @@ public final class ReleaseRemarks {
      *
      * <p>For example, with 10 pods and a maximum of 15, only 5 of the 10 new pods fit beside the 10 old ones.
      */
-    static List<String> maxima(Collection<RolloutContext> places) {
-        return places.stream()
-                .filter(place -> !place.already() && place.limits().surge())
+    static List<String> autoscalerLimits(Collection<RolloutContext> contexts) {
+        return contexts.stream()
+                .filter(context ->
+                        !context.alreadyReleased() && context.limits().surge())
                 .filter(place -> 2 * place.limits().desired() > place.limits().maxReplicas())
                 .map(place -> {
                     int pods = place.limits().desired();
@@ -164,13 +167,13 @@ public final class ReleaseRemarks {
     }
 
     /** Lists the manifest fields that are not applied. Clusters with the same differences share a line. */
-    public static List<String> notApplied(Collection<RolloutContext> places) {
-        Map<UnappliedFields, List<String>> found = alike(places, RolloutContext::notApplied);
+    public static List<String> notApplied(Collection<RolloutContext> contexts) {
+        Map<UnappliedFields, List<String>> found = groupClusters(contexts, RolloutContext::notApplied);
         found.keySet().removeIf(what -> what.differences().isEmpty());
         List<String> lines = new ArrayList<>();
         found.forEach((what, clusters) -> {
-            String where = String.join(", ", clusters);
-            lines.add(where + ": not applied, since a release changes the pod template only: "
+            String clusterNames = String.join(", ", clusters);
+            lines.add(clusterNames + ": not applied, since a release changes the pod template only: "
                     + String.join("; ", what.differences()));
             what.commands().forEach(command -> lines.add("  to apply it after the release: " + command));
         });
@@ -178,8 +181,9 @@ public final class ReleaseRemarks {
     }
 
     /** Groups the cluster names by the given property. */
-    private static <T> Map<T, List<String>> alike(Collection<RolloutContext> places, Function<RolloutContext, T> what) {
-        return places.stream()
+    private static <T> Map<T, List<String>> groupClusters(
+            Collection<RolloutContext> contexts, Function<RolloutContext, T> what) {
+        return contexts.stream()
                 .collect(Collectors.groupingBy(
                         what, LinkedHashMap::new, Collectors.mapping(RolloutContext::name, Collectors.toList())));
     }

@@ -37,27 +37,27 @@ import java.util.stream.Collectors;
  * Changes nothing.
  */
 public final class ReleaseStart {
-    private static final int MORE_TRIES = 2;
+    private static final int MAX_RETRIES = 2;
 
-    private final ProcessContext engine;
+    private final ProcessContext process;
     private final ReleaseSpec spec;
     private final String newId;
-    private final ImageSources supply;
+    private final ImageSources imageSources;
     private final boolean hasBegun;
-    private final String nothing;
+    private final String noOpReason;
 
     /** @param hasBegun whether the release is known to have started, regardless of what the reachable clusters show */
-    public ReleaseStart(ProcessContext engine, ReleaseSpec spec, String newId, boolean hasBegun) {
-        this(engine, spec, newId, hasBegun, "");
+    public ReleaseStart(ProcessContext process, ReleaseSpec spec, String newId, boolean hasBegun) {
+        this(process, spec, newId, hasBegun, "");
     }
 
-    private ReleaseStart(ProcessContext engine, ReleaseSpec spec, String newId, boolean hasBegun, String nothing) {
+    private ReleaseStart(ProcessContext process, ReleaseSpec spec, String newId, boolean hasBegun, String noOpReason) {
         this.hasBegun = hasBegun;
-        this.nothing = nothing;
-        this.engine = engine;
+        this.noOpReason = noOpReason;
+        this.process = process;
         this.spec = spec;
         this.newId = newId;
-        this.supply = engine.supply();
+        this.imageSources = process.imageSources();
     }
 
     /** The outcome of preflight for the whole release. */
@@ -77,7 +77,7 @@ public final class ReleaseStart {
          * @param clusters the affected clusters
          * @param underWay whether the release is in progress in the other clusters, or is known to have started
          */
-        record Unanswered(List<Message> problems, List<String> clusters, boolean underWay) implements Result {}
+        record Unanswered(List<Message> problems, List<String> clusters, boolean inProgress) implements Result {}
 
         /** There is no release in progress to roll back. */
         record Gone() implements Result {}
@@ -96,22 +96,22 @@ public final class ReleaseStart {
                 boolean attached,
                 String plan,
                 FleetState state,
-                Map<String, RolloutContext> places,
+                Map<String, RolloutContext> contexts,
                 Message back,
-                List<ExcludedCluster> leftOut,
+                List<ExcludedCluster> excluded,
                 String nothing)
                 implements Result {
             public Open with(FleetState newState) {
-                return new Open(release, attached, plan, newState, places, back, leftOut, nothing);
+                return new Open(release, attached, plan, newState, contexts, back, excluded, nothing);
             }
 
             /**
              * Returns a copy with an earlier reason for the rollback. Has no effect if the release is not rolling back.
              */
-            public Open because(Message known) {
+            public Open withRollbackReason(Message known) {
                 return known.text().isEmpty() || back.text().isEmpty()
                         ? this
-                        : new Open(release, attached, plan, state, places, known, leftOut, nothing);
+                        : new Open(release, attached, plan, state, contexts, known, excluded, nothing);
             }
         }
     }
@@ -121,8 +121,8 @@ public final class ReleaseStart {
         List<Message> problems = new ArrayList<>();
         List<String> absent = new ArrayList<>();
         Map<String, FleetMember> clusters = new LinkedHashMap<>();
-        for (String name : spec.inThoseLeft().clusters()) {
-            Optional<FleetMember> member = engine.fleet().member(name);
+        for (String name : spec.inRemainingClusters().clusters()) {
+            Optional<FleetMember> member = process.fleet().member(name);
             if (member.isEmpty()) {
                 absent.add(name);
             } else if (!member.get().allows(spec.namespace())) {
@@ -133,13 +133,13 @@ public final class ReleaseStart {
         }
         if (clusters.isEmpty() && problems.isEmpty()) {
             problems.add(Message.plain(
-                    absent.isEmpty() ? "no cluster is left" : PreflightAnswers.unknown(absent, engine.fleet())));
+                    absent.isEmpty() ? "no cluster is left" : PreflightAnswers.unknown(absent, process.fleet())));
         }
         if (!problems.isEmpty()) {
             return CompletableFuture.completedFuture(new Result.Refused(problems));
         }
         return spec.change() instanceof Change.Earlier back && back.version().isEmpty()
-                ? new RollbackTargetSearch(engine.strategy(), clusters.values(), spec, back)
+                ? new RollbackTargetSearch(process.strategy(), clusters.values(), spec, back)
                         .find()
                         .thenCompose(found -> preflight(clusters, absent, found))
                 : preflight(clusters, absent);
@@ -151,51 +151,52 @@ public final class ReleaseStart {
             return CompletableFuture.completedFuture(end.result());
         }
         return found instanceof RollbackTargetSearch.Found.Spec known
-                ? new ReleaseStart(engine, known.spec(), newId, hasBegun, known.nothing()).preflight(clusters, absent)
+                ? new ReleaseStart(process, known.spec(), newId, hasBegun, known.noOpReason())
+                        .preflight(clusters, absent)
                 : preflight(clusters, absent);
     }
 
     private CompletableFuture<Result> preflight(Map<String, FleetMember> clusters, List<String> absent) {
         CompletableFuture<List<PreflightResult>> asked = Futures.all(
                         clusters.values().stream().map(this::check).toList())
-                .thenCompose(answers -> beforeRefusal(clusters, answers, MORE_TRIES));
-        return asked.thenCompose(answers -> notes(clusters, answers)
+                .thenCompose(answers -> retryServerErrors(clusters, answers, MAX_RETRIES));
+        return asked.thenCompose(answers -> exclusions(clusters, answers)
                 .thenApply(notes -> new PreflightAnswers(
-                        spec, answers, absent, notes, engine.scheduler().now()))
-                .thenCompose(judged -> OtherRelease.words(clusters, spec, judged.others(), engine)
-                        .thenCompose(others -> judge(clusters, judged, others)))
-                .exceptionally(failure -> unread(failure, answers)));
+                        spec, answers, absent, notes, process.scheduler().now()))
+                .thenCompose(judged -> OtherRelease.describe(clusters, spec, judged.others(), process)
+                        .thenCompose(others -> decide(clusters, judged, others)))
+                .exceptionally(failure -> onReadFailure(failure, answers)));
     }
 
     private CompletableFuture<PreflightResult> check(FleetMember cluster) {
-        return engine.strategy().preflight(cluster, spec, newId, supply, engine.traffic());
+        return process.strategy().preflight(cluster, spec, newId, imageSources, process.traffic());
     }
 
     /**
      * If one cluster rejects the release, retries the clusters that returned a server error. A rejection ends the run
      * immediately but does not apply to a release in progress, and the labels of those clusters may show one.
      */
-    private CompletableFuture<List<PreflightResult>> beforeRefusal(
+    private CompletableFuture<List<PreflightResult>> retryServerErrors(
             Map<String, FleetMember> clusters, List<PreflightResult> answers, int tries) {
         if (tries == 0
                 || answers.stream().noneMatch(PreflightResult.Refused.class::isInstance)
-                || answers.stream().noneMatch(ReleaseStart::isServersError)) {
+                || answers.stream().noneMatch(ReleaseStart::isServerError)) {
             return CompletableFuture.completedFuture(answers);
         }
         return Futures.all(answers.stream()
-                        .map(answer -> isServersError(answer)
+                        .map(answer -> isServerError(answer)
                                 ? check(clusters.get(answer.cluster()))
                                 : CompletableFuture.completedFuture(answer))
                         .toList())
-                .thenCompose(newer -> beforeRefusal(clusters, newer, tries - 1));
+                .thenCompose(newer -> retryServerErrors(clusters, newer, tries - 1));
     }
 
-    private static boolean isServersError(PreflightResult answer) {
+    private static boolean isServerError(PreflightResult answer) {
         return answer instanceof PreflightResult.NoAnswer none
                 && none.cause().reason() == KubeException.Reason.SERVER_ERROR;
     }
 
-    private Result unread(Throwable failure, List<PreflightResult> answers) {
+    private Result onReadFailure(Throwable failure, List<PreflightResult> answers) {
         KubeException cause = KubeCalls.cause("", "read the state of " + spec.app(), failure);
         return new Result.Unanswered(
                 List.of(cause.message()),
@@ -204,7 +205,7 @@ public final class ReleaseStart {
     }
 
     /** Reads the excluded clusters from the records of the reachable clusters, but only if a release is in progress. */
-    private CompletableFuture<List<ExcludedCluster>> notes(
+    private CompletableFuture<List<ExcludedCluster>> exclusions(
             Map<String, FleetMember> clusters, List<PreflightResult> answers) {
         if (answers.stream().noneMatch(PreflightResult.InProgress.class::isInstance)) {
             return CompletableFuture.completedFuture(List.of());
@@ -218,75 +219,75 @@ public final class ReleaseStart {
                         notes -> notes.stream().flatMap(List::stream).distinct().toList());
     }
 
-    private CompletableFuture<Result> judge(
+    private CompletableFuture<Result> decide(
             Map<String, FleetMember> clusters, PreflightAnswers answers, Map<String, Message> others) {
-        return answers.obstacle(busy -> others.get(busy.cluster()), engine.fleet(), hasBegun)
+        return answers.obstacle(busy -> others.get(busy.cluster()), process.fleet(), hasBegun)
                 .map(CompletableFuture::completedFuture)
-                .orElseGet(() -> IdlePatch.refused(spec, clusters.values(), answers.takingPart())
+                .orElseGet(() -> IdlePatch.refused(spec, clusters.values(), answers.participating())
                         .thenCompose(refused -> refused.map(CompletableFuture::completedFuture)
                                 .orElseGet(() -> open(clusters, answers))));
     }
 
     private CompletableFuture<Result> open(Map<String, FleetMember> clusters, PreflightAnswers answers) {
-        return Futures.all(answers.takingPart().stream()
-                        .map(answer -> place(clusters.get(answer.cluster()), answer, answers.release()))
+        return Futures.all(answers.participating().stream()
+                        .map(answer -> contextFor(clusters.get(answer.cluster()), answer, answers.release()))
                         .toList())
-                .thenApply(places -> opened(places, answers));
+                .thenApply(contexts -> opened(contexts, answers));
     }
 
-    private CompletableFuture<RolloutContext> place(
+    private CompletableFuture<RolloutContext> contextFor(
             FleetMember member, PreflightResult answer, Optional<String> attached) {
-        WorkloadStrategy strategy = engine.strategy();
-        ReleaseSpec here = supply.in(member.spec(), spec);
+        WorkloadStrategy strategy = process.strategy();
+        ReleaseSpec localSpec = imageSources.in(member.spec(), spec);
         if (answer instanceof PreflightResult.InProgress busy) {
-            return strategy.inProgress(member, here, busy.stable());
+            return strategy.inProgress(member, localSpec, busy.stable());
         }
         if (answer instanceof PreflightResult.Done done) {
             return attached.isEmpty()
-                    ? strategy.ended(member, here, done.stable(), false)
+                    ? strategy.ended(member, localSpec, done.stable(), false)
                     : ReleaseRecord.mentions(member.cluster(), spec, attached.get())
-                            .thenCompose(ours -> strategy.ended(member, here, done.stable(), ours));
+                            .thenCompose(ours -> strategy.ended(member, localSpec, done.stable(), ours));
         }
         if (answer instanceof PreflightResult.NoAnswer none) {
             return CompletableFuture.completedFuture(
-                    RolloutContext.silent(member, spec, none.cause().getMessage()));
+                    RolloutContext.unreachable(member, spec, none.cause().getMessage()));
         }
-        RolloutContext place = answer instanceof PreflightResult.Refused no
-                ? RolloutContext.refused(strategy, member, spec, no)
+        RolloutContext context = answer instanceof PreflightResult.Refused rejection
+                ? RolloutContext.refused(strategy, member, spec, rejection)
                 : RolloutContext.ready(member, spec, (PreflightResult.Ready) answer);
-        return CompletableFuture.completedFuture(place);
+        return CompletableFuture.completedFuture(context);
     }
 
     private Result opened(List<RolloutContext> found, PreflightAnswers answers) {
-        Map<String, RolloutContext> places = new LinkedHashMap<>();
+        Map<String, RolloutContext> contexts = new LinkedHashMap<>();
         Map<String, Integer> desired = new LinkedHashMap<>();
-        Map<String, RolloutProgress> standings = new LinkedHashMap<>();
-        Map<String, Integer> begun = new LinkedHashMap<>();
-        for (RolloutContext place : found) {
-            places.put(place.name(), place);
-            desired.put(place.name(), place.standing().desired());
-            standings.put(place.name(), place.standing());
-            if (place.standing().stage() == Stage.FORWARD && place.batch() > 0) {
-                begun.put(place.name(), place.batch());
+        Map<String, RolloutProgress> progress = new LinkedHashMap<>();
+        Map<String, Integer> startedBatches = new LinkedHashMap<>();
+        for (RolloutContext context : found) {
+            contexts.put(context.name(), context);
+            desired.put(context.name(), context.progress().desired());
+            progress.put(context.name(), context.progress());
+            if (context.progress().stage() == Stage.FORWARD && context.batch() > 0) {
+                startedBatches.put(context.name(), context.batch());
             }
         }
         Optional<String> attached = answers.release();
         PlanRequest request = answers.request();
         Plan plan;
         try {
-            plan = attached.isPresent() ? Plan.underWay(request, desired, begun) : Plan.of(request, desired);
+            plan = attached.isPresent() ? Plan.inProgress(request, desired, startedBatches) : Plan.of(request, desired);
         } catch (BadArgumentsException e) {
             return new Result.Refused(List.of(Message.plain(e.getMessage())));
         }
-        Optional<Message> back = answers.back();
+        Optional<Message> back = answers.rollbackReason();
         FleetState state = new FleetState(
                 plan,
                 spec,
                 back.isPresent() ? Intent.BACK : Intent.FORWARD,
                 back.isPresent() ? Optional.empty() : pause(found),
-                standings,
+                progress,
                 WaveGroup.of(plan).stream()
-                        .map(each -> group(each, plan, places))
+                        .map(each -> group(each, plan, contexts))
                         .toList(),
                 Set.of(),
                 found.stream().collect(Collectors.toMap(RolloutContext::name, RolloutContext::check)));
@@ -296,13 +297,13 @@ public final class ReleaseStart {
                 attached.isPresent(),
                 answers.plan(),
                 state,
-                places,
+                contexts,
                 back.orElse(Message.NONE),
                 // Bind the exclusion to this release, so that it does not apply to a later release in that cluster.
-                answers.leftOut().stream()
+                answers.excluded().stream()
                         .map(each -> attached.isPresent() ? each.of(release) : each)
                         .toList(),
-                nothing);
+                noOpReason);
     }
 
     /**
@@ -311,19 +312,19 @@ public final class ReleaseStart {
      */
     private static Optional<PauseReason> pause(List<RolloutContext> found) {
         return found.stream()
-                .flatMap(place -> place.pause().stream())
+                .flatMap(context -> context.pause().stream())
                 .filter(pause -> pause.cause() != PauseReason.Cause.ABORT)
                 .findFirst();
     }
 
-    private static WaveGroup group(WaveGroup group, Plan plan, Map<String, RolloutContext> places) {
+    private static WaveGroup group(WaveGroup group, Plan plan, Map<String, RolloutContext> contexts) {
         boolean left = group.clusters().stream()
-                .anyMatch(c -> places.get(c).standing().stage() == Stage.BACK
-                        && !places.get(c).backAll());
+                .anyMatch(c -> contexts.get(c).progress().stage() == Stage.BACK
+                        && !contexts.get(c).rollsBackAll());
         List<Wave> waves = group.waves(plan);
         List<RolloutContext> withPods = group.clusters().stream()
-                .map(places::get)
-                .filter(place -> place.standing().desired() > 0)
+                .map(contexts::get)
+                .filter(context -> context.progress().desired() > 0)
                 .toList();
         return new WaveGroup(group.clusters(), PassedWaves.of(waves, withPods), left);
     }

@@ -35,14 +35,14 @@ import java.util.stream.Stream;
 final class RollbackTargetSearch {
     private final WorkloadStrategy strategy;
     private final Collection<FleetMember> clusters;
-    private final ReleaseSpec asked;
+    private final ReleaseSpec requested;
     private final Change.Earlier change;
 
     RollbackTargetSearch(
-            WorkloadStrategy strategy, Collection<FleetMember> clusters, ReleaseSpec asked, Change.Earlier change) {
+            WorkloadStrategy strategy, Collection<FleetMember> clusters, ReleaseSpec requested, Change.Earlier change) {
         this.strategy = strategy;
         this.clusters = clusters;
-        this.asked = asked;
+        this.requested = requested;
         this.change = change;
     }
 
@@ -53,7 +53,7 @@ final class RollbackTargetSearch {
          *
          * @param nothing why there is nothing to do; empty if there is work
          */
-        record Spec(ReleaseSpec spec, String nothing) implements Found {}
+        record Spec(ReleaseSpec spec, String noOpReason) implements Found {}
 
         /**
          * No version can be chosen. Preflight reports the reason: a cluster lacks the app, denies access, or has
@@ -88,12 +88,12 @@ final class RollbackTargetSearch {
 
     /** Never fails with a {@link KubeException}. */
     CompletableFuture<Found> find() {
-        return Futures.all(clusters.stream().map(this::ask).toList()).thenApply(this::judge);
+        return Futures.all(clusters.stream().map(this::query).toList()).thenApply(this::decide);
     }
 
-    private CompletableFuture<Answer> ask(FleetMember member) {
+    private CompletableFuture<Answer> query(FleetMember member) {
         Cluster cluster = member.cluster();
-        return strategy.find(cluster, asked.namespace(), asked.app())
+        return strategy.find(cluster, requested.namespace(), requested.app())
                 .thenCompose(stable -> stable.isEmpty()
                         ? CompletableFuture.completedFuture(
                                 new Answer(member.name(), stable, List.of(), "", Optional.empty(), Optional.empty()))
@@ -104,27 +104,28 @@ final class RollbackTargetSearch {
                         List.of(),
                         "",
                         Optional.empty(),
-                        Optional.of(KubeCalls.cause(member.name(), "read the history of " + asked.app(), failure))));
+                        Optional.of(
+                                KubeCalls.cause(member.name(), "read the history of " + requested.app(), failure))));
     }
 
     private CompletableFuture<Answer> read(FleetMember member, HasMetadata stable) {
         Cluster cluster = member.cluster();
-        String namespace = asked.namespace();
+        String namespace = requested.namespace();
         return strategy.revisions(cluster, namespace)
                 .thenCombine(
-                        ReleaseRecord.events(cluster, namespace, asked.app()),
+                        ReleaseRecord.events(cluster, namespace, requested.app()),
                         (revisions, events) -> new Answer(
                                 member.name(),
                                 Optional.of(stable),
                                 revisions.stream()
-                                        .filter(revision -> revision.name().startsWith(asked.app() + "-"))
+                                        .filter(revision -> revision.name().startsWith(requested.app() + "-"))
                                         .toList(),
                                 events,
                                 Optional.empty(),
                                 Optional.empty()))
                 .thenCombine(
                         ReleaseRecord.request(
-                                cluster, namespace, asked.app(), Workloads.label(stable, ReleaseLabels.PLAN)),
+                                cluster, namespace, requested.app(), Workloads.label(stable, ReleaseLabels.PLAN)),
                         (answer, request) -> new Answer(
                                 answer.cluster(),
                                 answer.stable(),
@@ -134,26 +135,26 @@ final class RollbackTargetSearch {
                                 Optional.empty()));
     }
 
-    private Found judge(List<Answer> answers) {
+    private Found decide(List<Answer> answers) {
         List<String> plans = answers.stream()
                 .map(Answer::plan)
                 .filter(plan -> !plan.isEmpty())
                 .toList();
         if (!plans.isEmpty()) {
-            return begun(answers, plans)
+            return startedRollback(answers, plans)
                     .<Found>map(spec -> new Found.Spec(spec, ""))
                     .orElse(new Found.Unknown());
         }
-        List<Answer> silent = answers.stream()
+        List<Answer> unreachable = answers.stream()
                 .filter(answer ->
                         answer.failure().filter(KubeException::passing).isPresent())
                 .toList();
-        if (!silent.isEmpty()) {
+        if (!unreachable.isEmpty()) {
             return new Found.End(new ReleaseStart.Result.Unanswered(
-                    silent.stream()
+                    unreachable.stream()
                             .map(answer -> answer.failure().orElseThrow().message())
                             .toList(),
-                    silent.stream().map(Answer::cluster).toList(),
+                    unreachable.stream().map(Answer::cluster).toList(),
                     false));
         }
         if (answers.stream().anyMatch(answer -> answer.stable().isEmpty())) {
@@ -169,7 +170,7 @@ final class RollbackTargetSearch {
                         .toList(),
                 new RecordedRollbacks(answers.stream().collect(Collectors.toMap(Answer::cluster, Answer::events))));
         return choice instanceof Choice.Go go
-                ? new Found.Spec(asked.with(change.with(go.version())), go.nothing())
+                ? new Found.Spec(requested.with(change.with(go.version())), go.nothing())
                 : new Found.End(
                         new ReleaseStart.Result.Refused(List.of(Message.plain(((Choice.Refused) choice).problem()))));
     }
@@ -179,8 +180,8 @@ final class RollbackTargetSearch {
      * in the labels identifies the target among the candidates. Returns empty for any other release, including a
      * rollback by an earlier program version that had no common target for all clusters.
      */
-    private Optional<ReleaseSpec> begun(List<Answer> answers, List<String> plans) {
-        Stream<RollbackTarget> noted = answers.stream()
+    private Optional<ReleaseSpec> startedRollback(List<Answer> answers, List<String> plans) {
+        Stream<RollbackTarget> recorded = answers.stream()
                 .flatMap(answer -> answer.request().stream())
                 .map(ReleaseSpec::change)
                 .flatMap(each -> each instanceof Change.Earlier back ? back.version().stream() : Stream.empty());
@@ -191,10 +192,10 @@ final class RollbackTargetSearch {
                         Stream.concat(Stream.of(images), images.stream().map(List::of)))
                 .distinct()
                 .map(RollbackTarget::of);
-        return Stream.concat(noted, seen)
-                .map(version -> asked.with(change.with(version)))
+        return Stream.concat(recorded, seen)
+                .map(version -> requested.with(change.with(version)))
                 .filter(spec -> plans.stream()
-                        .allMatch(plan -> PlanBinding.named(plan, spec).isPresent()))
+                        .allMatch(plan -> PlanBinding.matching(plan, spec).isPresent()))
                 .findFirst();
     }
 }

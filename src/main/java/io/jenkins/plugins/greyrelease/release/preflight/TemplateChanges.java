@@ -34,15 +34,21 @@ public final class TemplateChanges {
      * Returns image warnings followed by the changes, for the first cluster in which both versions are known. Returns
      * nothing if there is no such cluster.
      */
-    public static List<Message> of(String app, Collection<RolloutContext> places) {
-        return places.stream()
-                .filter(place -> place.old().isPresent() && place.fresh().isPresent())
+    public static List<Message> of(String app, Collection<RolloutContext> contexts) {
+        return contexts.stream()
+                .filter(context -> context.oldTemplate().isPresent()
+                        && context.newTemplate().isPresent())
                 .findFirst()
                 .map(place -> Stream.concat(
-                                ImageChanges.doubts(
-                                        place.old().get(), place.fresh().get())
+                                ImageChanges.warnings(
+                                        place.oldTemplate().get(),
+                                        place.newTemplate().get())
                                         .stream(),
-                                of(app, place.old().get(), place.fresh().get()).stream()
+                                of(
+                                                app,
+                                                place.oldTemplate().get(),
+                                                place.newTemplate().get())
+                                        .stream()
                                         .map(Message::plain))
                         .toList())
                 .orElse(List.of());
@@ -56,9 +62,9 @@ public final class TemplateChanges {
         Map<String, String> changes = new LinkedHashMap<>();
         compare("", Json.valueToTree(before), Json.valueToTree(after), changes);
         Stream<String> images = Stream.concat(
-                PodImages.ownFirst(app, after).stream()
+                PodImages.mainContainerFirst(app, after).stream()
                         .map(container -> "spec.containers." + container.getName() + ".image"),
-                PodImages.inits(after.getSpec())
+                PodImages.initContainers(after.getSpec())
                         .map(container -> "spec.initContainers." + container.getName() + ".image"));
         return Stream.concat(images.filter(changes::containsKey), changes.keySet().stream())
                 .distinct()
@@ -72,23 +78,23 @@ public final class TemplateChanges {
         }
         boolean leaf = before.isValueNode() || after.isValueNode() || path.matches(".*\\.env\\.[^.]+");
         if (leaf || before.isMissingNode() && !path.isEmpty() || after.isMissingNode() && !path.isEmpty()) {
-            changes.put(path, how(path, before, after));
+            changes.put(path, describeChange(path, before, after));
             return;
         }
-        Map<String, JsonNode> old = parts(before);
-        Map<String, JsonNode> fresh = parts(after);
-        TreeSet<String> names = new TreeSet<>(old.keySet());
-        names.addAll(fresh.keySet());
+        Map<String, JsonNode> oldParts = parts(before);
+        Map<String, JsonNode> newParts = parts(after);
+        TreeSet<String> names = new TreeSet<>(oldParts.keySet());
+        names.addAll(newParts.keySet());
         for (String name : names) {
             compare(
                     path.isEmpty() ? name : path + "." + name,
-                    old.getOrDefault(name, MissingNode.getInstance()),
-                    fresh.getOrDefault(name, MissingNode.getInstance()),
+                    oldParts.getOrDefault(name, MissingNode.getInstance()),
+                    newParts.getOrDefault(name, MissingNode.getInstance()),
                     changes);
         }
     }
 
-    private static String how(String path, JsonNode before, JsonNode after) {
+    private static String describeChange(String path, JsonNode before, JsonNode after) {
         if (before.isMissingNode()) {
             return "added"
                     + (after.path("image").isTextual()

@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
 
 /** Checks, without any API call, that an app's traffic can be split as the release specifies. */
 final class TrafficCheck {
-    private final AppRoutes seen;
+    private final AppRoutes appRoutes;
     private final PolicyReader.Result policies;
     private final TrafficPolicy policy;
     private final List<TrafficRoute<?>> all;
@@ -33,17 +33,17 @@ final class TrafficCheck {
     private final RouteConflicts conflicts;
     private final SharedServices shared;
 
-    TrafficCheck(AppRoutes seen, PolicyReader.Result policies, TrafficPolicy policy) {
-        this.seen = seen;
+    TrafficCheck(AppRoutes appRoutes, PolicyReader.Result policies, TrafficPolicy policy) {
+        this.appRoutes = appRoutes;
         this.policies = policies;
         this.policy = policy;
-        this.shared = new SharedServices(seen);
-        this.all = seen.readAll();
+        this.shared = new SharedServices(appRoutes);
+        this.all = appRoutes.readAll();
         this.routes = all.stream()
                 .filter(route -> policy.sets(route.name()) && route.leadsToApp())
                 .toList();
-        this.switched = policy.switches() ? seen.switchable(!routes.isEmpty()) : List.of();
-        this.conflicts = new RouteConflicts(all, routes, seen.objects().policies());
+        this.switched = policy.switches() ? appRoutes.switchable(!routes.isEmpty()) : List.of();
+        this.conflicts = new RouteConflicts(all, routes, appRoutes.objects().policies());
     }
 
     /** The routes that the release would split. */
@@ -58,7 +58,7 @@ final class TrafficCheck {
 
     /** The Services of the app from which the release would generate others. */
     List<Service> services() {
-        return seen.inUse(routes, switched);
+        return appRoutes.inUse(routes, switched);
     }
 
     /** Returns the traffic splits that have distinct rules, one for each share of users. */
@@ -88,14 +88,15 @@ final class TrafficCheck {
 
     private List<String> undivided(TrafficRoute<?> route) {
         return UndividedRoutes.reasons(
-                route, seen.services().own().stream().map(TrafficCheck::name).collect(Collectors.toSet()));
+                route,
+                appRoutes.services().own().stream().map(TrafficCheck::name).collect(Collectors.toSet()));
     }
 
     /** All problems except {@link #lacksRoute}. */
     List<String> problems(TrafficBackends backends) {
         Set<String> problems = new LinkedHashSet<>();
         policy.routes().forEach(name -> namedRoute(name, backends).ifPresent(problems::add));
-        if (routes.isEmpty() && !lacksRoute() && seen.services().own().isEmpty()) {
+        if (routes.isEmpty() && !lacksRoute() && appRoutes.services().own().isEmpty()) {
             problems.add("no Service selects the app's pods, so nothing can be switched; release it with canaryBatch");
         }
         problems.addAll(shared.problems(policy));
@@ -109,10 +110,10 @@ final class TrafficCheck {
         switched.forEach(
                 own -> FollowedWithin.problem(own, "service/" + name(own)).ifPresent(problems::add));
         for (Service own : services()) {
-            String generated = seen.names().of(name(own), Track.STABLE);
-            if (generated.length() > NamePatterns.LONGEST_LABEL) {
+            String generated = appRoutes.names().of(name(own), Track.STABLE);
+            if (generated.length() > NamePatterns.MAX_LABEL_LENGTH) {
                 problems.add("traffic needs a Service " + generated + ", whose name is longer than "
-                        + NamePatterns.LONGEST_LABEL + " characters; give service/" + name(own) + " a shorter name");
+                        + NamePatterns.MAX_LABEL_LENGTH + " characters; give service/" + name(own) + " a shorter name");
             }
             problems.addAll(uncopiedPolicies(own));
         }
@@ -138,12 +139,12 @@ final class TrafficCheck {
 
     private List<String> uncopiedPolicies(Service own) {
         boolean usesSubsets = routes.stream()
-                .flatMap(route -> seen.targetsOf(route).stream())
+                .flatMap(route -> appRoutes.targetsOf(route).stream())
                 .anyMatch(target ->
                         target.service().equals(name(own)) && !target.subset().isEmpty());
-        return seen.objects().policies().stream()
-                .filter(each ->
-                        !policies.isPermitted(each) && seen.routedBy(routes).contains(own))
+        return appRoutes.objects().policies().stream()
+                .filter(each -> !policies.isPermitted(each)
+                        && appRoutes.routedBy(routes).contains(own))
                 .filter(each ->
                         usesSubsets && each.definesSubsetsFor(own) || each.appliesTo(own) && !each.onlyDefinesSubsets())
                 .map(each -> each.name() + " applies to service/" + name(own) + ", and the account may not copy it for"
@@ -166,10 +167,10 @@ final class TrafficCheck {
         divisions().forEach(division -> warnings.addAll(conflicts.warnings(division)));
         routes.stream()
                 .flatMap(route ->
-                        UndividedRoutes.otherProtocols(route, seen.names().services()).stream())
+                        UndividedRoutes.otherProtocols(route, appRoutes.names().services()).stream())
                 .forEach(reason -> warnings.add(reason + ". Its connections reach the pods of both versions"));
         if (policy.switches()) {
-            seen.services().own().stream()
+            appRoutes.services().own().stream()
                     .filter(own -> !switched.contains(own))
                     .forEach(
                             own -> warnings.add(

@@ -28,19 +28,19 @@ final class TrafficDryRun {
     private static final String ANY_HASH = "0";
 
     private final Cluster cluster;
-    private final AppRoutes seen;
+    private final AppRoutes appRoutes;
     private final PolicyReader.Result policies;
 
-    TrafficDryRun(Cluster cluster, AppRoutes seen, PolicyReader.Result policies) {
+    TrafficDryRun(Cluster cluster, AppRoutes appRoutes, PolicyReader.Result policies) {
         this.cluster = cluster;
-        this.seen = seen;
+        this.appRoutes = appRoutes;
         this.policies = policies;
     }
 
     /** Fails with a {@link KubeException} if the cluster does not respond. */
     CompletableFuture<List<String>> problems(TrafficCheck check) {
         List<CompletableFuture<List<String>>> all = new ArrayList<>();
-        for (FoundRoute<?> found : seen.objects().routes()) {
+        for (FoundRoute<?> found : appRoutes.objects().routes()) {
             if (check.routes().stream().anyMatch(route -> route.object().equals(found.object()))) {
                 check.divisions().forEach(division -> all.add(route(found, division)));
             }
@@ -52,7 +52,7 @@ final class TrafficDryRun {
     }
 
     private <T extends HasMetadata> CompletableFuture<List<String>> route(FoundRoute<T> found, Division division) {
-        VersionNames names = seen.names();
+        VersionNames names = appRoutes.names();
         TrafficRoute<T> route = found.read(names);
         return route.divided(division)
                 .map(wanted -> cluster.update(route.kind(), route.object(), wanted, WriteOptions.DRY_RUN)
@@ -72,11 +72,12 @@ final class TrafficDryRun {
     }
 
     private List<CompletableFuture<List<String>>> generated(Service own) {
-        String name = seen.names().of(own.getMetadata().getName(), Track.CANARY);
-        Service service = VersionServices.of(own, name, seen.services().release(), Track.CANARY, ANY_HASH, List.of());
+        String name = appRoutes.names().of(own.getMetadata().getName(), Track.CANARY);
+        Service service =
+                VersionServices.of(own, name, appRoutes.services().release(), Track.CANARY, ANY_HASH, List.of());
         List<CompletableFuture<List<String>>> all = new ArrayList<>();
         all.add(create(Kind.SERVICE, service, "create service/" + name));
-        for (Policy policy : seen.policies(own)) {
+        for (Policy policy : appRoutes.policies(own)) {
             if (policies.isPermitted(policy)) {
                 all.add(create(policy.kind(), policy.copy(own, service).object(), "create a copy of " + policy.name()));
             }
@@ -84,8 +85,9 @@ final class TrafficDryRun {
         return all;
     }
 
-    private <T extends HasMetadata> CompletableFuture<List<String>> create(Kind<T> kind, T object, String what) {
+    private <T extends HasMetadata> CompletableFuture<List<String>> create(Kind<T> kind, T object, String operation) {
         return cluster.create(kind, object, WriteOptions.DRY_RUN)
-                .handle((stored, failure) -> failure == null ? List.of() : DryRuns.refused(cluster, what, failure));
+                .handle((stored, failure) ->
+                        failure == null ? List.of() : DryRuns.refused(cluster, operation, failure));
     }
 }

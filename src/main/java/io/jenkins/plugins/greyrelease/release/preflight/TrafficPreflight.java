@@ -93,9 +93,9 @@ public final class TrafficPreflight {
         return CompletableFuture.allOf(routes, policies, pods).thenCompose(all -> {
             List<Neighbour> neighbours = others.apply(
                     pods.join().stream().flatMap(each -> each.items().stream()).toList());
-            AppRoutes seen = AppRoutes.of(
+            AppRoutes appRoutes = AppRoutes.of(
                     new TrafficObjects(routes.join(), policies.join().policies(), neighbours), services, Map.of());
-            return findings(seen, new TrafficCheck(seen, policies.join(), spec.traffic()), policies.join());
+            return findings(appRoutes, new TrafficCheck(appRoutes, policies.join(), spec.traffic()), policies.join());
         });
     }
 
@@ -116,19 +116,20 @@ public final class TrafficPreflight {
                         .toList());
     }
 
-    private CompletableFuture<Findings> findings(AppRoutes seen, TrafficCheck check, PolicyReader.Result policies) {
+    private CompletableFuture<Findings> findings(
+            AppRoutes appRoutes, TrafficCheck check, PolicyReader.Result policies) {
         List<String> found = check.problems(backends);
         List<CompletableFuture<List<String>>> problems = new ArrayList<>();
         problems.add(CompletableFuture.completedFuture(found));
         if (check.lacksRoute()) {
-            problems.add(noRoute(seen, check));
+            problems.add(noRoute(appRoutes, check));
         } else if (!check.routes().isEmpty()) {
-            problems.add(rulesInOtherNamespaces(seen.routedBy(check.routes())));
+            problems.add(rulesInOtherNamespaces(appRoutes.routedBy(check.routes())));
         }
         Division first = check.divisions().get(0);
         check.routes().forEach(route -> problems.add(new GatewayCheck(cluster, route, first).problems()));
         if (found.isEmpty()) {
-            problems.add(new TrafficDryRun(cluster, seen, policies).problems(check));
+            problems.add(new TrafficDryRun(cluster, appRoutes, policies).problems(check));
         }
         List<String> changed = Stream.concat(
                         check.routes().stream().map(TrafficRoute::name),
@@ -163,8 +164,8 @@ public final class TrafficPreflight {
         return !object.getMetadata().getNamespace().equals(spec.namespace());
     }
 
-    private CompletableFuture<List<String>> noRoute(AppRoutes seen, TrafficCheck check) {
-        List<Service> own = seen.services().own();
+    private CompletableFuture<List<String>> noRoute(AppRoutes appRoutes, TrafficCheck check) {
+        List<Service> own = appRoutes.services().own();
         List<CompletableFuture<List<String>>> reasons = new ArrayList<>();
         reasons.add(CompletableFuture.completedFuture(check.undividedRoutes()));
         UNSUPPORTED.forEach(

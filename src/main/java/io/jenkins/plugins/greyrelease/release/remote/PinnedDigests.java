@@ -34,27 +34,27 @@ public final class PinnedDigests {
      * Looks for an in-progress release that matches the requested one. Digests are accepted only if they produce the
      * plan hash in the labels. Never fails with a {@link io.jenkins.plugins.greyrelease.kube.KubeException}.
      *
-     * @param asked the requested release, with images by tag
+     * @param requested the requested release, with images by tag
      * @return the specification with the digests that the tags had when the release started; empty if no reachable
      *     cluster has such a release
      */
-    public static CompletableFuture<Optional<ReleaseSpec>> underWay(Fleet fleet, ReleaseSpec asked) {
-        List<CompletableFuture<Shown>> shown = asked.clusters().stream()
+    public static CompletableFuture<Optional<ReleaseSpec>> inProgress(Fleet fleet, ReleaseSpec requested) {
+        List<CompletableFuture<Shown>> shown = requested.clusters().stream()
                 .flatMap(name -> fleet.member(name).stream())
-                .filter(member -> member.allows(asked.namespace()))
-                .map(member -> show(member.cluster(), asked))
+                .filter(member -> member.allows(requested.namespace()))
+                .map(member -> read(member.cluster(), requested))
                 .toList();
-        return Futures.all(shown).thenApply(all -> match(asked, all));
+        return Futures.all(shown).thenApply(all -> match(requested, all));
     }
 
-    private static Optional<ReleaseSpec> match(ReleaseSpec asked, List<Shown> shown) {
+    private static Optional<ReleaseSpec> match(ReleaseSpec requested, List<Shown> shown) {
         List<String> plans =
                 shown.stream().map(Shown::plan).filter(plan -> !plan.isEmpty()).toList();
         return shown.stream()
                 .flatMap(each -> each.images().stream())
-                .map(images -> asked.with(asked.change().withImages(image -> pinned(image, images))))
+                .map(images -> requested.with(requested.change().withImages(image -> pinned(image, images))))
                 .filter(pinned -> plans.stream()
-                        .anyMatch(plan -> PlanBinding.named(plan, pinned).isPresent()))
+                        .anyMatch(plan -> PlanBinding.matching(plan, pinned).isPresent()))
                 .findFirst();
     }
 
@@ -75,18 +75,18 @@ public final class PinnedDigests {
                 .orElse(image);
     }
 
-    private static CompletableFuture<Shown> show(Cluster cluster, ReleaseSpec asked) {
-        String namespace = asked.namespace();
+    private static CompletableFuture<Shown> read(Cluster cluster, ReleaseSpec requested) {
+        String namespace = requested.namespace();
         return WorkloadStrategies.DEFAULT
-                .find(cluster, namespace, asked.app())
+                .find(cluster, namespace, requested.app())
                 .thenCompose(stable -> stable.isEmpty()
                         ? CompletableFuture.completedFuture(Shown.NOTHING)
-                        : show(cluster, asked, stable.get()))
+                        : read(cluster, requested, stable.get()))
                 // Preflight queries this cluster again and reports the problem.
                 .exceptionally(failure -> Shown.NOTHING);
     }
 
-    private static CompletableFuture<Shown> show(Cluster cluster, ReleaseSpec asked, HasMetadata stable) {
+    private static CompletableFuture<Shown> read(Cluster cluster, ReleaseSpec requested, HasMetadata stable) {
         String release = Workloads.label(stable, ReleaseLabels.RELEASE);
         List<List<String>> images = new ArrayList<>();
         images.add(PodImages.of(WorkloadFields.template(stable)));
@@ -95,9 +95,10 @@ public final class PinnedDigests {
         }
         String plan = Workloads.label(stable, ReleaseLabels.PLAN);
         return WorkloadStrategies.DEFAULT
-                .find(cluster, asked.namespace(), asked.app() + "-" + release)
+                .find(cluster, requested.namespace(), requested.app() + "-" + release)
                 .thenCombine(
-                        ReleaseRecord.request(cluster, asked.namespace(), asked.app(), plan), (canary, request) -> {
+                        ReleaseRecord.request(cluster, requested.namespace(), requested.app(), plan),
+                        (canary, request) -> {
                             canary.ifPresent(each -> images.add(0, PodImages.of(WorkloadFields.template(each))));
                             request.ifPresent(each -> images.add(each.change().images()));
                             return new Shown(plan, images);

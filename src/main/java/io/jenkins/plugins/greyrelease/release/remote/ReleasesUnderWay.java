@@ -44,19 +44,19 @@ public record ReleasesUnderWay(
         List<Locked> driven,
         List<Locked> missed,
         List<String> others,
-        List<KubeException> silent) {
+        List<KubeException> unreachable) {
     /** The holder of the Lease: {@code <process>/<release>}. */
     private static final Pattern HOLDER = Pattern.compile(".+/([a-z][a-z0-9]{4})");
 
     /** How long to wait for the remaining clusters once a release has been found. */
-    private static final Duration SOON = Duration.ofSeconds(2);
+    private static final Duration SLOW_CLUSTER_WAIT = Duration.ofSeconds(2);
 
     public ReleasesUnderWay {
         locked = List.copyOf(locked);
         driven = List.copyOf(driven);
         missed = List.copyOf(missed);
         others = List.copyOf(others);
-        silent = List.copyOf(silent);
+        unreachable = List.copyOf(unreachable);
     }
 
     /**
@@ -72,7 +72,7 @@ public record ReleasesUnderWay(
     public record Locked(
             FleetMember member,
             String release,
-            boolean goesBack,
+            boolean rollsBack,
             String paused,
             Optional<ReleaseSpec> request,
             boolean ended) {}
@@ -87,27 +87,28 @@ public record ReleasesUnderWay(
      * that it has locked.
      */
     public List<String> clusters(String release) {
-        List<Locked> its =
+        List<Locked> ofRelease =
                 locked.stream().filter(each -> each.release().equals(release)).toList();
-        return its.stream()
+        return ofRelease.stream()
                 .flatMap(each -> each.request().stream())
                 .findFirst()
                 .map(ReleaseSpec::clusters)
-                .orElseGet(() -> its.stream().map(each -> each.member().name()).toList());
+                .orElseGet(() ->
+                        ofRelease.stream().map(each -> each.member().name()).toList());
     }
 
     /** Returns why the release is paused, or an empty string if it is not. */
     public String paused() {
         return locked.stream()
                 .map(Locked::paused)
-                .filter(words -> !words.isEmpty())
+                .filter(reason -> !reason.isEmpty())
                 .findFirst()
                 .orElse("");
     }
 
     /** Whether the labels of any cluster record a rollback. */
-    public boolean goesBack() {
-        return locked.stream().anyMatch(Locked::goesBack);
+    public boolean rollsBack() {
+        return locked.stream().anyMatch(Locked::rollsBack);
     }
 
     /** The specification, if the record of any cluster has it. */
@@ -121,18 +122,18 @@ public record ReleasesUnderWay(
      */
     public static CompletableFuture<ReleasesUnderWay> find(
             Fleet fleet, String namespace, String app, Scheduler scheduler) {
-        Map<String, CompletableFuture<Answer>> asked = new LinkedHashMap<>();
+        Map<String, CompletableFuture<Answer>> requests = new LinkedHashMap<>();
         Map<String, FleetMember> members = new LinkedHashMap<>();
         fleet.members().stream().filter(member -> member.allows(namespace)).forEach(member -> {
             members.put(member.name(), member);
-            asked.put(member.name(), ask(member, namespace, app));
+            requests.put(member.name(), query(member, namespace, app));
         });
         CompletableFuture<Void> enough = new CompletableFuture<>();
-        asked.values()
+        requests.values()
                 .forEach(each -> each.thenAccept(answer -> {
                     if (!answer.release().isEmpty()) {
-                        scheduler.after(SOON, () -> {
-                            boolean known = asked.entrySet().stream()
+                        scheduler.after(SLOW_CLUSTER_WAIT, () -> {
+                            boolean known = requests.entrySet().stream()
                                     .filter(other -> !other.getValue().isDone())
                                     .allMatch(other -> answer.clusters().contains(other.getKey()));
                             if (known) {
@@ -142,9 +143,9 @@ public record ReleasesUnderWay(
                     }
                 }));
         return CompletableFuture.anyOf(
-                        enough, CompletableFuture.allOf(asked.values().toArray(new CompletableFuture<?>[0])))
-                .thenApply(done -> sorted(asked.entrySet().stream()
-                        .map(each -> each.getValue().getNow(late(members.get(each.getKey()), app)))
+                        enough, CompletableFuture.allOf(requests.values().toArray(new CompletableFuture<?>[0])))
+                .thenApply(done -> classify(requests.entrySet().stream()
+                        .map(each -> each.getValue().getNow(timedOut(members.get(each.getKey()), app)))
                         .toList()));
     }
 
@@ -191,15 +192,15 @@ public record ReleasesUnderWay(
                     release(),
                     ReleasePhase.of(label(ReleaseLabels.PHASE)) == ReleasePhase.BACK_ALL,
                     PauseReason.read(label(ReleaseLabels.PAUSED))
-                            .map(PauseReason::words)
+                            .map(PauseReason::describe)
                             .orElse(""),
                     isLocked() ? ReleaseSpecJson.in(record, label(ReleaseLabels.PLAN)) : Optional.empty(),
                     !isLocked());
         }
     }
 
-    private static Answer late(FleetMember member, String app) {
-        String why = "no answer within " + SOON.toSeconds() + " s";
+    private static Answer timedOut(FleetMember member, String app) {
+        String reason = "no answer within " + SLOW_CLUSTER_WAIT.toSeconds() + " s";
         return failed(
                 member,
                 new KubeException(
@@ -207,16 +208,16 @@ public record ReleasesUnderWay(
                         "read " + WorkloadStrategies.DEFAULT.kind().named(app),
                         Reason.TIMEOUT,
                         0,
-                        why));
+                        reason));
     }
 
     private static Answer failed(FleetMember member, KubeException cause) {
         return new Answer(member, Optional.empty(), Optional.empty(), "", Optional.of(cause));
     }
 
-    private static CompletableFuture<Answer> ask(FleetMember member, String namespace, String app) {
+    private static CompletableFuture<Answer> query(FleetMember member, String namespace, String app) {
         Cluster cluster = member.cluster();
-        String own = ReleaseLabels.own(app);
+        String own = ReleaseLabels.objectName(app);
         CompletableFuture<Optional<ConfigMap>> record = KubeCalls.find(cluster, Kind.CONFIG_MAP, namespace, own);
         CompletableFuture<String> holder = KubeCalls.find(cluster, Kind.LEASE, namespace, own)
                 .thenApply(lease -> lease.map(Lease::getSpec)
@@ -234,13 +235,13 @@ public record ReleasesUnderWay(
                                 failure)));
     }
 
-    private static ReleasesUnderWay sorted(List<Answer> answers) {
-        List<ExcludedCluster> leftOut = answers.stream()
+    private static ReleasesUnderWay classify(List<Answer> answers) {
+        List<ExcludedCluster> excluded = answers.stream()
                 .flatMap(each -> each.record().stream())
                 .flatMap(record -> ExcludedCluster.in(record).stream())
                 .toList();
-        Predicate<Answer> missed = answer ->
-                leftOut.stream().anyMatch(each -> each.is(answer.member().name(), answer.label(ReleaseLabels.RELEASE)));
+        Predicate<Answer> missed = answer -> excluded.stream()
+                .anyMatch(each -> each.is(answer.member().name(), answer.label(ReleaseLabels.RELEASE)));
         List<Answer> locks = answers.stream().filter(Answer::isLocked).toList();
         List<Answer> others = answers.stream()
                 .filter(each -> each.stable().isPresent() && !each.isLocked())

@@ -38,18 +38,18 @@ import java.util.concurrent.CompletableFuture;
  * workloads and watching the result. The owner removes the label. If the Lease stays unchanged for its whole duration,
  * the release has no owner. The label then stays, and the next owner, possibly this process, executes the command.
  *
- * <p>{@link #ask} may be called on any thread; everything else runs on a dedicated executor.
+ * <p>{@link #send} may be called on any thread; everything else runs on a dedicated executor.
  */
 public final class RemoteCommand {
     /**
      * How long to wait for the owner. It sees each change of the workload, but may first have to finish a live read or
      * a write.
      */
-    private static final Duration PATIENCE = Duration.ofSeconds(75);
+    private static final Duration OWNER_TIMEOUT = Duration.ofSeconds(75);
 
-    private static final Duration AGAIN = Duration.ofSeconds(1);
-    private static final Duration LOOK = Duration.ofSeconds(3);
-    private static final int TRIES = 10;
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration RECORD_POLL_INTERVAL = Duration.ofSeconds(3);
+    private static final int MAX_ATTEMPTS = 10;
 
     private final Kind<HasMetadata> kind = WorkloadStrategies.DEFAULT.kind();
     private final Cluster cluster;
@@ -57,38 +57,41 @@ public final class RemoteCommand {
     private final String app;
     private final String release;
     private final List<ExcludedCluster> without;
-    private final CommandLabel order;
+    private final CommandLabel commandLabel;
     private final boolean ended;
     private final Scheduler scheduler;
     private final SerialExecutor serial;
     private final Retry retry;
     private final Reflector<HasMetadata> workloads;
-    private final Runnable news = this::news;
+    private final Runnable onChange = this::onWorkloadChange;
     private final CompletableFuture<Answer> answer = new CompletableFuture<>();
     private volatile ProcessProof proof = ProcessProof.NONE;
     private String holder = "";
-    private boolean asked;
+    private boolean leaseRead;
     private boolean written;
-    private boolean takesBack;
-    private volatile boolean over;
+    private boolean withdrawing;
+    private volatile boolean finished;
 
     /** @param in a cluster in which the release is in progress */
     public RemoteCommand(
-            ReleasesUnderWay.Locked in, String namespace, String app, Wish wish, Scheduler scheduler, Ids ids) {
+            ReleasesUnderWay.Locked in, String namespace, String app, Wish request, Scheduler scheduler, Ids ids) {
         this.cluster = in.member().cluster();
         this.namespace = namespace;
         this.app = app;
         this.release = in.release();
-        this.without = wish.without().stream()
-                .map(name -> new ExcludedCluster(name, release, scheduler.now(), "left out by " + wish.by()))
+        this.without = request.without().stream()
+                .map(name -> new ExcludedCluster(name, release, scheduler.now(), "left out by " + request.by()))
                 .toList();
         this.ended = in.ended();
-        CommandLabel plain = new CommandLabel(wish.command(), (ended ? release : "") + ids.next(5), wish.by());
-        this.order = without.isEmpty() ? plain : plain.leavingOut();
+        CommandLabel plain = new CommandLabel(request.command(), (ended ? release : "") + ids.next(5), request.by());
+        this.commandLabel = without.isEmpty() ? plain : plain.withExclusionMark();
         this.scheduler = scheduler;
         this.serial = new SerialExecutor(scheduler, answer::completeExceptionally);
-        this.retry =
-                new Retry(scheduler, TRIES, AGAIN, failure -> failure instanceof KubeException kube && kube.passing());
+        this.retry = new Retry(
+                scheduler,
+                MAX_ATTEMPTS,
+                RETRY_INTERVAL,
+                failure -> failure instanceof KubeException kube && kube.passing());
         this.workloads = new Reflector<>(cluster, kind, namespace, scheduler, ids);
     }
 
@@ -111,7 +114,7 @@ public final class RemoteCommand {
         record Heard(String holder, Optional<CommandAnswer> answer) implements Answer {
             /** Returns the human-readable response. */
             public Optional<String> words() {
-                return answer.map(CommandAnswer::words);
+                return answer.map(CommandAnswer::description);
             }
 
             public boolean refused() {
@@ -129,18 +132,18 @@ public final class RemoteCommand {
         record Ended() implements Answer {}
     }
 
-    /** Like {@link #ask(ProcessProof)}, but uses only the Lease to determine whether the release has an owner. */
-    public CompletableFuture<Answer> ask() {
+    /** Like {@link #send(ProcessProof)}, but uses only the Lease to determine whether the release has an owner. */
+    public CompletableFuture<Answer> send() {
         return ask(ProcessProof.NONE);
     }
 
     /**
      * Sends the command. Call only once. Fails with a {@link KubeException} if the cluster rejects the write.
      *
-     * @param ends determines whether the owning process has ended
+     * @param processProof determines whether the owning process has ended
      */
-    public CompletableFuture<Answer> ask(ProcessProof ends) {
-        proof = ends;
+    public CompletableFuture<Answer> ask(ProcessProof processProof) {
+        proof = processProof;
         // Write the record first, because the owner reads it when a command excludes clusters.
         CompletableFuture<Void> noted = without.isEmpty()
                 ? CompletableFuture.completedFuture(null)
@@ -159,13 +162,13 @@ public final class RemoteCommand {
     private void write() {
         retry.call(() -> cluster.get(kind, namespace, app)
                         .thenCompose(stable -> held(stable)
-                                ? cluster.update(kind, stable, asking(stable), WriteOptions.FOR_REAL)
+                                ? cluster.update(kind, stable, withCommandLabel(stable), WriteOptions.FOR_REAL)
                                         .thenApply(Optional::of)
                                 : CompletableFuture.completedFuture(Optional.<HasMetadata>empty())))
                 .whenComplete((stable, failure) -> serial.execute(() -> {
                     if (failure != null) {
                         answer.completeExceptionally(
-                                KubeCalls.cause(cluster.name(), "ask for " + order.label(), failure));
+                                KubeCalls.cause(cluster.name(), "ask for " + commandLabel.label(), failure));
                     } else if (stable.isEmpty()) {
                         end(new Answer.Ended());
                     } else {
@@ -174,9 +177,9 @@ public final class RemoteCommand {
                 }));
     }
 
-    private HasMetadata asking(HasMetadata stable) {
+    private HasMetadata withCommandLabel(HasMetadata stable) {
         return new WorkloadEdit(kind, stable)
-                .label(ReleaseLabels.ASKED, order.label())
+                .label(ReleaseLabels.ASKED, commandLabel.label())
                 .edited();
     }
 
@@ -186,28 +189,28 @@ public final class RemoteCommand {
 
     private void watch(HasMetadata stable) {
         written = true;
-        workloads.listen(List.of(ObjectKeys.name(app)), news);
-        workloads.listenState(news);
+        workloads.listen(List.of(ObjectKeys.name(app)), onChange);
+        workloads.listenState(onChange);
         workloads.start();
         workloads.written(stable);
-        lease("");
-        said();
-        scheduler.after(PATIENCE, () -> serial.execute(this::takeBack));
+        pollLease("");
+        pollRecord();
+        scheduler.after(OWNER_TIMEOUT, () -> serial.execute(this::onTimeout));
     }
 
-    private void news() {
+    private void onWorkloadChange() {
         serial.execute(() -> {
             // While this process removes the label itself, the result of that write shows whether the owner was first.
-            if (over || !written || takesBack || !workloads.synced()) {
+            if (finished || !written || withdrawing || !workloads.synced()) {
                 return;
             }
             // When the release ends in a cluster, all its labels are removed, including this one.
-            boolean stands = workloads
+            boolean labelPresent = workloads
                     .get(app)
-                    .filter(stable -> order.label().equals(Workloads.label(stable, ReleaseLabels.ASKED)))
+                    .filter(stable -> commandLabel.label().equals(Workloads.label(stable, ReleaseLabels.ASKED)))
                     .isPresent();
-            if (!stands) {
-                heard();
+            if (!labelPresent) {
+                onLabelRemoved();
             }
         });
     }
@@ -216,17 +219,17 @@ public final class RemoteCommand {
      * Polls the record for the response. If a webhook blocks writes to the workload, the owner cannot remove the label
      * but may still respond in the record.
      */
-    private void said() {
-        if (over) {
+    private void pollRecord() {
+        if (finished) {
             return;
         }
-        record().whenComplete((words, failure) -> serial.execute(() -> {
-            if (failure == null && words.isPresent() && !holder.isEmpty()) {
+        record().whenComplete((response, failure) -> serial.execute(() -> {
+            if (failure == null && response.isPresent() && !holder.isEmpty()) {
                 // If the release has ended, no process is left to remove the label.
-                (ended ? erase().exceptionally(hidden -> false) : CompletableFuture.completedFuture(true))
-                        .thenRun(() -> serial.execute(() -> end(new Answer.Heard(holder, words))));
+                (ended ? removeLabel().exceptionally(ignored -> false) : CompletableFuture.completedFuture(true))
+                        .thenRun(() -> serial.execute(() -> end(new Answer.Heard(holder, response))));
             } else {
-                scheduler.after(LOOK, () -> serial.execute(this::said));
+                scheduler.after(RECORD_POLL_INTERVAL, () -> serial.execute(this::pollRecord));
             }
         }));
     }
@@ -234,15 +237,15 @@ public final class RemoteCommand {
     /** Reads the response from the record; empty if there is none yet. */
     private CompletableFuture<Optional<CommandAnswer>> record() {
         return ReleaseRecord.events(cluster, namespace, app)
-                .thenApply(lines -> RecordLines.answer(lines, order.label()));
+                .thenApply(lines -> RecordLines.answer(lines, commandLabel.label()));
     }
 
     /** Checks whether the release has an owner. It has none if the Lease stays unchanged for its whole duration. */
-    private void lease(String unchanged) {
-        KubeCalls.find(cluster, Kind.LEASE, namespace, ReleaseLabels.own(app))
+    private void pollLease(String previousVersion) {
+        KubeCalls.find(cluster, Kind.LEASE, namespace, ReleaseLabels.objectName(app))
                 .whenComplete((lease, failure) -> serial.execute(() -> {
                     if (failure != null) {
-                        scheduler.after(AGAIN, () -> serial.execute(() -> lease(unchanged)));
+                        scheduler.after(RETRY_INTERVAL, () -> serial.execute(() -> pollLease(previousVersion)));
                         return;
                     }
                     String version = lease.map(each -> each.getMetadata().getResourceVersion())
@@ -250,38 +253,38 @@ public final class RemoteCommand {
                     holder = lease.map(Lease::getSpec)
                             .map(spec -> Objects.toString(spec.getHolderIdentity(), ""))
                             .orElse("");
-                    asked = true;
-                    boolean dead = lease.filter(each -> LeaseKeeper.isLeftBehind(each, proof))
+                    leaseRead = true;
+                    boolean dead = lease.filter(each -> LeaseKeeper.isAbandoned(each, proof))
                             .isPresent();
-                    if (dead || version.equals(unchanged)) {
+                    if (dead || version.equals(previousVersion)) {
                         // The holder has died, the Lease was unchanged for its whole duration, or there is no Lease.
                         end(new Answer.Undriven());
-                    } else if (!over) {
-                        Duration duration = lease.map(LeaseKeeper::durationOf).orElse(AGAIN);
-                        scheduler.after(duration.plusMillis(500), () -> serial.execute(() -> lease(version)));
+                    } else if (!finished) {
+                        Duration duration = lease.map(LeaseKeeper::durationOf).orElse(RETRY_INTERVAL);
+                        scheduler.after(duration.plusMillis(500), () -> serial.execute(() -> pollLease(version)));
                     }
                 }));
     }
 
     /** Removes the label, unless the owner has already done so. */
-    private void takeBack() {
-        if (over) {
+    private void onTimeout() {
+        if (finished) {
             return;
         }
-        takesBack = true;
+        withdrawing = true;
         // If the release turns out to have no owner, the label stays for the next one.
-        retry.call(() -> over ? CompletableFuture.completedFuture(false) : erase())
+        retry.call(() -> finished ? CompletableFuture.completedFuture(false) : removeLabel())
                 .whenComplete((erased, failure) -> serial.execute(() -> {
-                    if (over) {
+                    if (finished) {
                         return;
                     }
                     KubeException cause = failure == null
                             ? null
-                            : KubeCalls.cause(cluster.name(), "take " + order.label() + " back", failure);
+                            : KubeCalls.cause(cluster.name(), "take " + commandLabel.label() + " back", failure);
                     if (cause == null && erased) {
                         end(new Answer.Unheard(holder));
                     } else if (cause == null) {
-                        heard();
+                        onLabelRemoved();
                     } else if (cause.reason() == Reason.NOT_FOUND) {
                         end(new Answer.Ended());
                     } else {
@@ -291,9 +294,9 @@ public final class RemoteCommand {
     }
 
     /** Removes the label if it belongs to this command, and returns whether it did. */
-    private CompletableFuture<Boolean> erase() {
+    private CompletableFuture<Boolean> removeLabel() {
         return cluster.get(kind, namespace, app).thenCompose(stable -> {
-            if (!order.label().equals(Workloads.label(stable, ReleaseLabels.ASKED))) {
+            if (!commandLabel.label().equals(Workloads.label(stable, ReleaseLabels.ASKED))) {
                 return CompletableFuture.completedFuture(false);
             }
             HasMetadata without =
@@ -306,31 +309,31 @@ public final class RemoteCommand {
      * Removes a label that was left for the next process; fails with a {@link KubeException} if that is not possible.
      */
     public CompletableFuture<Void> withdraw() {
-        return erase().thenApply(done -> null);
+        return removeLabel().thenApply(done -> null);
     }
 
     /** Reads the response from the record, which is written soon after the label is removed. */
-    private void heard() {
-        if (!over) {
-            over = true;
-            words(TRIES);
+    private void onLabelRemoved() {
+        if (!finished) {
+            finished = true;
+            words(MAX_ATTEMPTS);
         }
     }
 
     private void words(int tries) {
         record().whenComplete((found, failure) -> serial.execute(() -> {
-            Optional<CommandAnswer> words = failure == null ? found : Optional.empty();
-            if ((words.isEmpty() || !asked) && tries > 1) {
-                scheduler.after(AGAIN, () -> serial.execute(() -> words(tries - 1)));
+            Optional<CommandAnswer> response = failure == null ? found : Optional.empty();
+            if ((response.isEmpty() || !leaseRead) && tries > 1) {
+                scheduler.after(RETRY_INTERVAL, () -> serial.execute(() -> words(tries - 1)));
             } else {
-                answer.complete(new Answer.Heard(holder, words));
+                answer.complete(new Answer.Heard(holder, response));
             }
         }));
     }
 
     private void end(Answer with) {
-        if (!over) {
-            over = true;
+        if (!finished) {
+            finished = true;
             answer.complete(with);
         }
     }

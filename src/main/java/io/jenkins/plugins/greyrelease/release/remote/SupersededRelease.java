@@ -57,18 +57,18 @@ import java.util.stream.Stream;
  * <p>The newer release determines how many pods may be missing or extra during the rollback.
  */
 public final class SupersededRelease {
-    private final ProcessContext engine;
+    private final ProcessContext process;
     private final ReleaseSpec newer;
-    private final boolean there;
+    private final boolean onlyNewerClusters;
 
     /**
-     * @param there whether to roll back only in the clusters of the newer release, because the older one has ended in
-     *     the others
+     * @param onlyNewerClusters whether to roll back only in the clusters of the newer release, because the older one
+     *     has ended in the others
      */
-    public SupersededRelease(ProcessContext engine, ReleaseSpec newer, boolean there) {
-        this.engine = engine;
+    public SupersededRelease(ProcessContext process, ReleaseSpec newer, boolean onlyNewerClusters) {
+        this.process = process;
         this.newer = newer;
-        this.there = there;
+        this.onlyNewerClusters = onlyNewerClusters;
     }
 
     /**
@@ -77,8 +77,8 @@ public final class SupersededRelease {
      * @return why the release is not rolling back; empty if it is, or if it has no owner. May fail with a
      *     {@link KubeException}
      */
-    public CompletableFuture<Optional<String>> askBack(String release) {
-        return ReleasesUnderWay.find(engine.fleet(), newer.namespace(), newer.app(), engine.scheduler())
+    public CompletableFuture<Optional<String>> requestRollback(String release) {
+        return ReleasesUnderWay.find(process.fleet(), newer.namespace(), newer.app(), process.scheduler())
                 .thenCompose(now -> now.locked().stream()
                         .filter(each -> each.release().equals(release))
                         .findFirst()
@@ -88,9 +88,9 @@ public final class SupersededRelease {
                                         newer.app(),
                                         new RemoteCommand.Wish(
                                                 Release.Command.ROLL_BACK_NOW, "a newer release", List.of()),
-                                        engine.scheduler(),
-                                        engine.ids())
-                                .ask()
+                                        process.scheduler(),
+                                        process.ids())
+                                .send()
                                 .thenApply(SupersededRelease::unheard))
                         .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty())));
     }
@@ -119,18 +119,19 @@ public final class SupersededRelease {
      */
     public CompletableFuture<Optional<ReleaseStart.Result>> find() {
         List<CompletableFuture<Answer>> asked = new ArrayList<>();
-        for (String name : there ? newer.clusters() : engine.fleet().names()) {
-            engine.fleet()
+        for (String name :
+                onlyNewerClusters ? newer.clusters() : process.fleet().names()) {
+            process.fleet()
                     .member(name)
                     .filter(member -> member.allows(newer.namespace()))
-                    .ifPresent(member -> asked.add(ask(member)));
+                    .ifPresent(member -> asked.add(query(member)));
         }
-        return Futures.all(asked).thenCompose(this::judge);
+        return Futures.all(asked).thenCompose(this::decide);
     }
 
-    private CompletableFuture<Answer> ask(FleetMember member) {
+    private CompletableFuture<Answer> query(FleetMember member) {
         Cluster cluster = member.cluster();
-        return engine.strategy()
+        return process.strategy()
                 .find(cluster, newer.namespace(), newer.app())
                 .handle((stable, failure) -> failure == null
                         ? new Answer(member, stable, Optional.empty())
@@ -140,51 +141,51 @@ public final class SupersededRelease {
                                 Optional.of(KubeCalls.cause(cluster.name(), "read " + newer.app(), failure))));
     }
 
-    private CompletableFuture<Optional<ReleaseStart.Result>> judge(List<Answer> answers) {
+    private CompletableFuture<Optional<ReleaseStart.Result>> decide(List<Answer> answers) {
         TreeSet<String> releases = new TreeSet<>();
         answers.stream()
                 .filter(answer -> newer.clusters().contains(answer.member().name()))
                 .map(Answer::release)
                 .filter(id -> !id.isEmpty())
                 .forEach(releases::add);
-        List<Answer> silent =
+        List<Answer> unreachable =
                 answers.stream().filter(answer -> answer.failure().isPresent()).toList();
-        boolean may = silent.stream()
+        boolean requestedClusterUnreachable = unreachable.stream()
                 .anyMatch(answer -> newer.clusters().contains(answer.member().name()));
-        if (releases.isEmpty() && may) {
+        if (releases.isEmpty() && requestedClusterUnreachable) {
             return CompletableFuture.completedFuture(Optional.of(new ReleaseStart.Result.Unanswered(
-                    silent.stream().map(Answer::problem).toList(),
-                    silent.stream().map(answer -> answer.member().name()).toList(),
+                    unreachable.stream().map(Answer::problem).toList(),
+                    unreachable.stream().map(answer -> answer.member().name()).toList(),
                     false)));
         }
         if (releases.isEmpty()) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
-        return places(releases.first(), answers);
+        return openForRollback(releases.first(), answers);
     }
 
-    private CompletableFuture<Optional<ReleaseStart.Result>> places(String release, List<Answer> answers) {
+    private CompletableFuture<Optional<ReleaseStart.Result>> openForRollback(String release, List<Answer> answers) {
         List<Answer> app =
                 answers.stream().filter(each -> each.stable().isPresent()).toList();
         List<Answer> locked =
                 app.stream().filter(each -> each.release().equals(release)).toList();
         HasMetadata stable = locked.get(0).stable().orElseThrow();
-        CompletableFuture<List<RolloutContext>> begun = all(locked.stream()
-                .map(each -> engine.strategy()
+        CompletableFuture<List<RolloutContext>> started = all(locked.stream()
+                .map(each -> process.strategy()
                         .inProgress(
                                 each.member(),
                                 asked(List.of(each.member().name())),
                                 each.stable().orElseThrow())
                         .thenApply(Optional::of))
                 .toList());
-        return begun.thenCompose(held -> ended(release, app, held).thenCombine(records(locked), (ended, records) -> {
-                    List<ExcludedCluster> out = records.stream()
+        return started.thenCompose(held -> ended(release, app, held).thenCombine(records(locked), (ended, records) -> {
+                    List<ExcludedCluster> excluded = records.stream()
                             .flatMap(each -> ExcludedCluster.in(each).stream())
                             .distinct()
                             .toList();
                     List<RolloutContext> others = new ArrayList<>(ended);
-                    others.addAll(silent(release, answers, out, records));
-                    return Optional.of(opened(stable, held, others, out));
+                    others.addAll(unreachable(release, answers, excluded, records));
+                    return Optional.of(opened(stable, held, others, excluded));
                 }))
                 .exceptionally(failure -> Optional.of(new ReleaseStart.Result.Unanswered(
                         List.of(KubeCalls.cause("", "read release " + release + " of " + newer.app(), failure)
@@ -196,8 +197,9 @@ public final class SupersededRelease {
     /** The clusters in which the release has ended. */
     private CompletableFuture<List<RolloutContext>> ended(String release, List<Answer> app, List<RolloutContext> held) {
         return all(app.stream()
-                .filter(each ->
-                        !there && each.release().isEmpty() && runs(each.stable().orElseThrow(), held))
+                .filter(each -> !onlyNewerClusters
+                        && each.release().isEmpty()
+                        && runs(each.stable().orElseThrow(), held))
                 .map(each -> ended(each, release))
                 .toList());
     }
@@ -206,17 +208,17 @@ public final class SupersededRelease {
      * Returns the unreachable clusters that may be part of the release. If no record lists its clusters, that is any
      * cluster of the fleet that was not excluded.
      */
-    private List<RolloutContext> silent(
-            String release, List<Answer> answers, List<ExcludedCluster> out, List<ConfigMap> records) {
+    private List<RolloutContext> unreachable(
+            String release, List<Answer> answers, List<ExcludedCluster> excluded, List<ConfigMap> records) {
         Set<String> asked = records.stream()
                 .flatMap(record -> ReleaseSpecJson.clusters(record).stream())
                 .collect(Collectors.toSet());
         return answers.stream()
                 .filter(each -> each.failure().isPresent())
                 .filter(each -> asked.isEmpty() || asked.contains(each.member().name()))
-                .filter(each ->
-                        out.stream().noneMatch(left -> left.is(each.member().name(), release)))
-                .map(each -> RolloutContext.silent(
+                .filter(each -> excluded.stream()
+                        .noneMatch(left -> left.is(each.member().name(), release)))
+                .map(each -> RolloutContext.unreachable(
                         each.member(), newer, each.problem().text()))
                 .toList();
     }
@@ -224,15 +226,18 @@ public final class SupersededRelease {
     private CompletableFuture<List<ConfigMap>> records(List<Answer> locked) {
         return all(locked.stream()
                 .map(each -> KubeCalls.find(
-                        each.member().cluster(), Kind.CONFIG_MAP, newer.namespace(), ReleaseLabels.own(newer.app())))
+                        each.member().cluster(),
+                        Kind.CONFIG_MAP,
+                        newer.namespace(),
+                        ReleaseLabels.objectName(newer.app())))
                 .toList());
     }
 
     /** Whether this workload has the release's new images, from any registry. */
     private static boolean runs(HasMetadata stable, List<RolloutContext> held) {
         return held.stream()
-                .flatMap(place -> place.fresh().stream())
-                .anyMatch(fresh -> PodImages.same(fresh, WorkloadFields.template(stable)));
+                .flatMap(context -> context.newTemplate().stream())
+                .anyMatch(newTemplate -> PodImages.same(newTemplate, WorkloadFields.template(stable)));
     }
 
     private static List<String> images(PodTemplateSpec template) {
@@ -248,7 +253,7 @@ public final class SupersededRelease {
     private CompletableFuture<Optional<RolloutContext>> ended(Answer answer, String release) {
         return ReleaseRecord.mentions(answer.member().cluster(), newer, release)
                 .thenCompose(ours -> ours
-                        ? engine.strategy()
+                        ? process.strategy()
                                 .ended(
                                         answer.member(),
                                         asked(List.of(answer.member().name())),
@@ -265,39 +270,39 @@ public final class SupersededRelease {
 
     private ReleaseStart.Result opened(
             HasMetadata stable, List<RolloutContext> held, List<RolloutContext> others, List<ExcludedCluster> notes) {
-        Map<String, RolloutContext> places = new LinkedHashMap<>();
-        for (String name : engine.fleet().names()) {
+        Map<String, RolloutContext> contexts = new LinkedHashMap<>();
+        for (String name : process.fleet().names()) {
             Stream.concat(held.stream(), others.stream())
-                    .filter(place -> place.name().equals(name))
-                    .forEach(place -> places.put(name, place));
+                    .filter(context -> context.name().equals(name))
+                    .forEach(place -> contexts.put(name, place));
         }
-        Map<String, RolloutProgress> standings = new LinkedHashMap<>();
+        Map<String, RolloutProgress> progress = new LinkedHashMap<>();
         Map<String, Integer> desired = new LinkedHashMap<>();
-        places.forEach((name, place) -> {
-            standings.put(name, place.standing());
-            desired.put(name, place.standing().desired());
+        contexts.forEach((name, place) -> {
+            progress.put(name, place.progress());
+            desired.put(name, place.progress().desired());
         });
-        ReleaseSpec spec = asked(List.copyOf(places.keySet()), held);
+        ReleaseSpec spec = rollbackSpec(List.copyOf(contexts.keySet()), held);
         Plan plan = Plan.of(PlanBinding.of(spec), desired);
         FleetState state = new FleetState(
-                plan, spec, Intent.BACK, Optional.empty(), standings, WaveGroup.of(plan), Set.of(), Map.of());
+                plan, spec, Intent.BACK, Optional.empty(), progress, WaveGroup.of(plan), Set.of(), Map.of());
         String release = Workloads.label(stable, ReleaseLabels.RELEASE);
         return new ReleaseStart.Result.Open(
                 release,
                 true,
                 Workloads.label(stable, ReleaseLabels.PLAN),
                 state,
-                places,
-                PreflightAnswers.ordered(stable, spec).orElse(Message.plain("superseded by a newer release")),
+                contexts,
+                PreflightAnswers.pendingRollback(stable, spec).orElse(Message.plain("superseded by a newer release")),
                 notes.stream().filter(note -> note.release().equals(release)).toList(),
                 "");
     }
 
-    private ReleaseSpec asked(List<String> clusters, List<RolloutContext> held) {
+    private ReleaseSpec rollbackSpec(List<String> clusters, List<RolloutContext> held) {
         return held.stream()
-                .flatMap(place -> place.fresh().stream())
+                .flatMap(context -> context.newTemplate().stream())
                 .findFirst()
-                .map(fresh -> asked(clusters, String.join(" ", images(fresh))))
+                .map(newTemplate -> asked(clusters, String.join(" ", images(newTemplate))))
                 .orElseGet(() -> asked(clusters));
     }
 

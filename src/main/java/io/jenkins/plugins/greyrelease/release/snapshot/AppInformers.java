@@ -45,8 +45,8 @@ public final class AppInformers implements AutoCloseable {
     private final Informers informers;
     private final RolloutTerms terms;
     private final LabelSelector selector;
-    private final Runnable news;
-    private final Set<String> heard = new TreeSet<>();
+    private final Runnable onChange;
+    private final Set<String> watchedSliceKeys = new TreeSet<>();
     /** The cache index keys for the labels in the app's selector, used to find pods and revisions. */
     private final List<String> selected;
 
@@ -71,15 +71,15 @@ public final class AppInformers implements AutoCloseable {
 
     /**
      * @param selector the workload's selector
-     * @param news called when an object of the app has changed
+     * @param onChange called when an object of the app has changed
      */
-    public AppInformers(Shared shared, Cluster cluster, RolloutTerms terms, LabelSelector selector, Runnable news) {
+    public AppInformers(Shared shared, Cluster cluster, RolloutTerms terms, LabelSelector selector, Runnable onChange) {
         this.model = shared.model();
         this.cluster = cluster;
         this.informers = shared.informers();
         this.terms = terms;
         this.selector = selector;
-        this.news = news;
+        this.onChange = onChange;
         selected = keys(selector.getMatchLabels(), ObjectKeys::label);
         selectedParked = keys(selector.getMatchLabels(), ObjectKeys::parked);
         Map<String, String> labels = terms.template().getMetadata().getLabels();
@@ -93,21 +93,21 @@ public final class AppInformers implements AutoCloseable {
         slices = open(Kind.ENDPOINT_SLICE);
         hpas = open(Kind.HPA);
         scaledObjects = open(Kind.SCALED_OBJECT);
-        routes = new RouteInformers(shared.traffic(), cluster, informers, terms.namespace(), news);
-        policies = new PolicyInformers(cluster, informers, terms.namespace(), news);
-        workloads.listen(workloadKeys(), news);
+        routes = new RouteInformers(shared.traffic(), cluster, informers, terms.namespace(), onChange);
+        policies = new PolicyInformers(cluster, informers, terms.namespace(), onChange);
+        workloads.listen(workloadKeys(), onChange);
         if (expressionsOnly()) {
-            revisions.listen(ofTemplate, news);
-            revisions.listen(List.of(ObjectKeys.PARKED), news);
-            pods.listen(ofTemplate, news);
+            revisions.listen(ofTemplate, onChange);
+            revisions.listen(List.of(ObjectKeys.PARKED), onChange);
+            pods.listen(ofTemplate, onChange);
         } else {
-            revisions.listenAll(selected, news);
-            revisions.listenAll(selectedParked, news);
-            pods.listenAll(selected, news);
+            revisions.listenAll(selected, onChange);
+            revisions.listenAll(selectedParked, onChange);
+            pods.listenAll(selected, onChange);
         }
-        services.listen(selecting, news);
-        hpas.listen(scaling, news);
-        scaledObjects.listen(scaling, news);
+        services.listen(selecting, onChange);
+        hpas.listen(scaling, onChange);
+        scaledObjects.listen(scaling, onChange);
         if (terms.traffic().setsRoutes()) {
             openTraffic(terms.traffic().routes());
         }
@@ -134,7 +134,7 @@ public final class AppInformers implements AutoCloseable {
      *
      * @return an action that releases the caches
      */
-    public static Runnable ahead(WorkloadModel model, Cluster cluster, Informers informers, String namespace) {
+    public static Runnable prefetch(WorkloadModel model, Cluster cluster, Informers informers, String namespace) {
         kinds(model).forEach(kind -> informers.acquire(cluster, kind, namespace));
         return () -> kinds(model).forEach(kind -> informers.release(cluster, kind, namespace));
     }
@@ -158,24 +158,26 @@ public final class AppInformers implements AutoCloseable {
 
     /** Returns the monotonic time since which a cache has been disconnected, or empty if all are connected. */
     public Optional<Duration> unreachableSince() {
-        List<Reflector<?>> lost = unreachable();
-        return lost.isEmpty()
+        List<Reflector<?>> disconnected = unreachable();
+        return disconnected.isEmpty()
                 ? policies.failingSince()
-                : lost.stream().flatMap(r -> r.unreachableSince().stream()).min(Duration::compareTo);
+                : disconnected.stream()
+                        .flatMap(r -> r.unreachableSince().stream())
+                        .min(Duration::compareTo);
     }
 
     /** Returns why a cache is disconnected. */
     public Optional<KubeException> problem() {
-        List<Reflector<?>> lost = unreachable();
-        return lost.isEmpty()
+        List<Reflector<?>> disconnected = unreachable();
+        return disconnected.isEmpty()
                 ? policies.problem()
-                : lost.stream().flatMap(r -> r.problem().stream()).findFirst();
+                : disconnected.stream().flatMap(r -> r.problem().stream()).findFirst();
     }
 
     private List<Reflector<?>> unreachable() {
-        List<Reflector<?>> lost = all();
-        lost.removeIf(cache -> cache.unreachableSince().isEmpty());
-        return lost;
+        List<Reflector<?>> disconnected = all();
+        disconnected.removeIf(cache -> cache.unreachableSince().isEmpty());
+        return disconnected;
     }
 
     /** Puts the result of this process's write into the cache, without waiting for the watch. */
@@ -205,11 +207,11 @@ public final class AppInformers implements AutoCloseable {
         Set<String> sliceKeys = new TreeSet<>();
         found.forEach(s ->
                 sliceKeys.add(ObjectKeys.label(SERVICE_NAME, s.getMetadata().getName())));
-        if (!heard.containsAll(sliceKeys)) {
-            TreeSet<String> fresh = new TreeSet<>(sliceKeys);
-            fresh.removeAll(heard);
-            heard.addAll(fresh);
-            slices.listen(fresh, news);
+        if (!watchedSliceKeys.containsAll(sliceKeys)) {
+            TreeSet<String> newKeys = new TreeSet<>(sliceKeys);
+            newKeys.removeAll(watchedSliceKeys);
+            watchedSliceKeys.addAll(newKeys);
+            slices.listen(newKeys, onChange);
         }
         Optional<HasMetadata> stable = workloads.get(terms.app());
         Optional<HasMetadata> canary = workloads.get(terms.canaryName());
@@ -233,7 +235,7 @@ public final class AppInformers implements AutoCloseable {
         Map<String, String> labels = AppObjects.podLabels(terms.template());
         for (Service service : candidates) {
             Map<String, String> selected = ServicePins.selector(service);
-            if (!VersionServices.isAnyReleases(service) && labels.entrySet().containsAll(selected.entrySet())) {
+            if (!VersionServices.isGenerated(service) && labels.entrySet().containsAll(selected.entrySet())) {
                 sets.addAll(revisions.findAll(keys(selected, ObjectKeys::label)));
                 others.addAll(pods.findAll(keys(selected, ObjectKeys::label)));
             }
@@ -269,13 +271,13 @@ public final class AppInformers implements AutoCloseable {
     }
 
     /** Turns objects into the input of a decision. */
-    public AppSnapshot seen(AppObjects objects, AppSnapshot.Frame frame) {
-        return objects.seen(model.kind(), selector, terms, frame);
+    public AppSnapshot snapshot(AppObjects objects, AppSnapshot.Frame frame) {
+        return objects.snapshot(model.kind(), selector, terms, frame);
     }
 
     @Override
     public void close() {
-        all().forEach(r -> r.forget(news));
+        all().forEach(r -> r.removeListener(onChange));
         kinds(model).forEach(kind -> informers.release(cluster, kind, terms.namespace()));
         routes.close();
         policies.close();
@@ -291,7 +293,7 @@ public final class AppInformers implements AutoCloseable {
 
     private <T extends HasMetadata> Reflector<T> open(Kind<T> kind) {
         Reflector<T> reflector = informers.acquire(cluster, kind, terms.namespace());
-        reflector.listenState(news);
+        reflector.listenState(onChange);
         return reflector;
     }
 

@@ -44,14 +44,14 @@ public record AppObjects(
     private static final String KEDA_DEFAULT_KIND = "Deployment";
 
     /** The snapshot of the app, without objects of other apps. */
-    AppSnapshot seen(Kind<?> kind, LabelSelector selector, RolloutTerms terms, AppSnapshot.Frame frame) {
+    AppSnapshot snapshot(Kind<?> kind, LabelSelector selector, RolloutTerms terms, AppSnapshot.Frame frame) {
         List<Pod> own = pods.stream()
                 .filter(p -> Selector.matches(selector, p.getMetadata().getLabels()))
                 .toList();
         return new AppSnapshot(
                 stable,
                 canary,
-                concerned(selector),
+                relevantRevisions(selector),
                 own,
                 serving(own),
                 hpas.stream()
@@ -61,7 +61,7 @@ public record AppObjects(
                                         .equals(h.getSpec().getScaleTargetRef().getName()))
                         .toList(),
                 scaledObjects.stream().filter(s -> scales(s, kind, terms.app())).toList(),
-                routes(terms, frame.heard()),
+                routes(terms, frame.gatewayEpochs()),
                 frame.refused(),
                 frame.now(),
                 frame.progressedAt(),
@@ -70,9 +70,9 @@ public record AppObjects(
     }
 
     /** Returns the app's routing. Empty for a release that neither sets routes nor has generated a Service. */
-    AppRoutes routes(RolloutTerms terms, Map<String, List<String>> heard) {
+    AppRoutes routes(RolloutTerms terms, Map<String, List<String>> gatewayEpochs) {
         if (!terms.traffic().setsRoutes()
-                && services.stream().noneMatch(each -> VersionServices.isReleases(each, terms.release()))) {
+                && services.stream().noneMatch(each -> VersionServices.isGeneratedBy(each, terms.release()))) {
             return AppRoutes.NONE;
         }
         Map<String, String> labels = new HashMap<>(podLabels(terms.template()));
@@ -88,7 +88,7 @@ public record AppObjects(
                         ready.stream().map(hashes::get).filter(Objects::nonNull).collect(Collectors.toSet())));
         List<Service> candidates =
                 services.stream().filter(AppObjects::reachesPods).toList();
-        return AppRoutes.of(traffic, new AppServices(terms.release(), candidates, labels, versions), heard);
+        return AppRoutes.of(traffic, new AppServices(terms.release(), candidates, labels, versions), gatewayEpochs);
     }
 
     /** The labels of a pod template. */
@@ -99,7 +99,7 @@ public record AppObjects(
     }
 
     /** The revisions that the selector matches, that are parked, or that one of the two workloads owns. */
-    List<? extends HasMetadata> concerned(LabelSelector selector) {
+    List<? extends HasMetadata> relevantRevisions(LabelSelector selector) {
         return revisions.stream()
                 .filter(revision -> concerns(revision, selector))
                 .toList();
@@ -165,7 +165,7 @@ public record AppObjects(
      */
     private boolean showsServingPods(Service service) {
         String name = service.getMetadata().getName();
-        if (VersionServices.isAnyReleases(service)) {
+        if (VersionServices.isGenerated(service)) {
             return slices.stream().anyMatch(slice -> Workloads.label(slice, AppInformers.SERVICE_NAME)
                     .equals(name));
         }

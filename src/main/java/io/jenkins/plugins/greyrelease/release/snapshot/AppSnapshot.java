@@ -42,17 +42,17 @@ public record AppSnapshot(
         List<HorizontalPodAutoscaler> autoscalers,
         List<GenericKubernetesResource> scaledObjects,
         AppRoutes routes,
-        Set<String> refused,
+        Set<String> rejected,
         Duration now,
         Duration progressedAt,
         boolean live,
-        String answered) {
+        String handledCommand) {
     public AppSnapshot {
         revisions = List.copyOf(revisions);
         pods = List.copyOf(pods);
         autoscalers = List.copyOf(autoscalers);
         scaledObjects = List.copyOf(scaledObjects);
-        refused = Set.copyOf(refused);
+        rejected = Set.copyOf(rejected);
     }
 
     /** Returns a copy with the time of the last progress, and with routes that carry the times of their changes. */
@@ -66,23 +66,23 @@ public record AppSnapshot(
                 autoscalers,
                 scaledObjects,
                 timedRoutes,
-                refused,
+                rejected,
                 now,
                 at,
                 live,
-                answered);
+                handledCommand);
     }
 
     /**
      * The fields of a snapshot that are not objects of the cluster.
      *
-     * @param heard see {@link AppRoutes#heard}
+     * @param heard see {@link AppRoutes#reportedEpochs}
      */
     public record Frame(
             Set<String> refused,
             Duration now,
             Duration progressedAt,
-            Map<String, List<String>> heard,
+            Map<String, List<String>> gatewayEpochs,
             boolean live,
             String answered) {}
 }

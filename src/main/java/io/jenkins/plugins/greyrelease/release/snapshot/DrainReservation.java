@@ -31,18 +31,18 @@ import java.util.Optional;
  * waits.
  *
  * <p>A drain that dies leaves its reservation behind. A release removes a reservation that has been unchanged for
- * {@link #STALE}. A live drain evicts only within {@link #FRESH} of reading its reservation, so it never evicts without
- * one.
+ * {@link #STALE_AFTER}. A live drain evicts only within {@link #EVICTION_WINDOW} of reading its reservation, so it
+ * never evicts without one.
  *
  * @param pods the number of reserved pods, at least 1
  * @param by the maintenance that reserved them
  */
 public record DrainReservation(int pods, String by) {
     /** A reservation that has been unchanged for this long, on a monotonic clock, belongs to a dead drain. */
-    public static final Duration STALE = Duration.ofMinutes(10);
+    public static final Duration STALE_AFTER = Duration.ofMinutes(10);
 
     /** For how long a drain may evict after it has read its reservation. */
-    public static final Duration FRESH = Duration.ofSeconds(60);
+    public static final Duration EVICTION_WINDOW = Duration.ofSeconds(60);
 
     /** Returns the reservation on a workload, or empty if the label is missing or not a number. */
     public static Optional<DrainReservation> on(HasMetadata workload) {
@@ -61,7 +61,7 @@ public record DrainReservation(int pods, String by) {
     }
 
     /** The workload without a reservation. */
-    public static <T extends HasMetadata> T off(T workload) {
+    public static <T extends HasMetadata> T remove(T workload) {
         Map<String, String> labels = labels(workload);
         labels.remove(ReleaseLabels.DRAINED);
         labels.remove(ReleaseLabels.DRAINED_BY);
@@ -69,8 +69,8 @@ public record DrainReservation(int pods, String by) {
     }
 
     /** Removes a reservation of a dead drain. */
-    public static Optional<RolloutAction> stale(RolloutView view) {
-        if (view.claimed() == 0 || view.idle().compareTo(STALE) < 0) {
+    public static Optional<RolloutAction> removeIfStale(RolloutView view) {
+        if (view.claimed() == 0 || view.idle().compareTo(STALE_AFTER) < 0) {
             return Optional.empty();
         }
         Optional<? extends HasMetadata> canary = view.canary().filter(each -> on(each).isPresent());
@@ -79,11 +79,11 @@ public record DrainReservation(int pods, String by) {
                 .without(ReleaseLabels.DRAINED)
                 .without(ReleaseLabels.DRAINED_BY)
                 .write("take off what maintenance " + on(claimed).orElseThrow().by() + " had claimed of "
-                        + view.terms().app() + ": it has not moved for " + Durations.brief(STALE)));
+                        + view.terms().app() + ": it has not moved for " + Durations.brief(STALE_AFTER)));
     }
 
     /** Returns the suffix of a wait message that describes a reservation, or an empty string if there is none. */
-    public static String words(RolloutView view) {
+    public static String describe(RolloutView view) {
         return view.claimed() == 0
                 ? ""
                 : "; " + CountText.of(view.claimed(), "pod") + " are claimed by node maintenance " + view.claimant();

@@ -89,7 +89,7 @@ final class LiveAppReader {
     /** Lists the revisions that match the selector, and the other cached revisions of the app. */
     private CompletableFuture<List<HasMetadata>> revisions(AppObjects known) {
         CompletableFuture<List<HasMetadata>> selected = list(model.revisionKind(), selector);
-        List<String> hashes = known.concerned(selector).stream()
+        List<String> hashes = known.relevantRevisions(selector).stream()
                 .map(revision ->
                         Optional.ofNullable(revision.getMetadata().getLabels()).orElse(Map.of()))
                 .filter(labels -> !Selector.matches(selector, labels))
@@ -99,23 +99,23 @@ final class LiveAppReader {
         return hashes.isEmpty()
                 ? selected
                 : selected.thenCombine(
-                        list(model.revisionKind(), anyOf(model.revisionLabel(), hashes)), LiveAppReader::eachOnce);
+                        list(model.revisionKind(), anyOf(model.revisionLabel(), hashes)), LiveAppReader::mergeDistinct);
     }
 
     /** Removes duplicates. A revision whose labels change between two list calls may appear in both. */
-    private static List<HasMetadata> eachOnce(List<HasMetadata> some, List<HasMetadata> more) {
-        Set<String> there = names(some);
+    private static List<HasMetadata> mergeDistinct(List<HasMetadata> some, List<HasMetadata> more) {
+        Set<String> existing = names(some);
         return joined(
                 some,
                 more.stream()
                         .filter(revision ->
-                                !there.contains(revision.getMetadata().getName()))
+                                !existing.contains(revision.getMetadata().getName()))
                         .toList());
     }
 
     /** Reads by name the revisions that the list calls did not return. */
     private CompletableFuture<List<HasMetadata>> unselected(List<HasMetadata> found, List<Pod> pods, AppObjects known) {
-        Set<String> names = new TreeSet<>(names(known.concerned(selector)));
+        Set<String> names = new TreeSet<>(names(known.relevantRevisions(selector)));
         for (Pod pod : pods) {
             Workloads.controller(pod.getMetadata())
                     .filter(owner -> model.revisionKind().kind().equals(owner.getKind()))
@@ -147,7 +147,8 @@ final class LiveAppReader {
      */
     private CompletableFuture<TrafficObjects> traffic(TrafficObjects known) {
         Map<Boolean, List<Policy>> copies = known.policies().stream()
-                .collect(Collectors.partitioningBy(each -> VersionServices.isReleases(each.object(), terms.release())));
+                .collect(Collectors.partitioningBy(
+                        each -> VersionServices.isGeneratedBy(each.object(), terms.release())));
         Map<PolicyKind, Kind<GenericKubernetesResource>> kinds = new TreeMap<>();
         copies.get(true).forEach(copy -> kinds.put(copy.type(), copy.kind()));
         CompletableFuture<List<Policy>> policies = CompletableFuture.completedFuture(copies.get(false));
@@ -167,12 +168,12 @@ final class LiveAppReader {
     private CompletableFuture<List<FoundRoute<?>>> routes(List<FoundRoute<?>> known) {
         CompletableFuture<List<FoundRoute<?>>> all = CompletableFuture.completedFuture(List.of());
         for (FoundRoute<?> route : known) {
-            all = all.thenCombine(again(route), LiveAppReader::joined);
+            all = all.thenCombine(reread(route), LiveAppReader::joined);
         }
         return all;
     }
 
-    private <T extends HasMetadata> CompletableFuture<List<FoundRoute<T>>> again(FoundRoute<T> known) {
+    private <T extends HasMetadata> CompletableFuture<List<FoundRoute<T>>> reread(FoundRoute<T> known) {
         return find(known.backend().kind(), known.object().getMetadata().getName())
                 .thenApply(found -> found.map(known::orNewer).stream().toList());
     }
@@ -194,8 +195,8 @@ final class LiveAppReader {
         return KubeCalls.find(cluster, kind, terms.namespace(), name);
     }
 
-    private <T extends HasMetadata> CompletableFuture<List<T>> list(Kind<T> kind, LabelSelector which) {
-        return cluster.list(kind, terms.namespace(), which).thenApply(Listing::items);
+    private <T extends HasMetadata> CompletableFuture<List<T>> list(Kind<T> kind, LabelSelector labelSelector) {
+        return cluster.list(kind, terms.namespace(), labelSelector).thenApply(Listing::items);
     }
 
     private static Set<String> names(List<? extends HasMetadata> objects) {

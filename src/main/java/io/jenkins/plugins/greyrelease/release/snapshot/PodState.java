@@ -87,9 +87,11 @@ public final class PodState {
         if (ready.isEmpty() || disrupted(pod)) {
             return false;
         }
-        Optional<Instant> lost = time(ready.get().getLastTransitionTime());
+        Optional<Instant> unreadySince = time(ready.get().getLastTransitionTime());
         Optional<Instant> started = started(pod);
-        return lost.isPresent() && started.isPresent() && lost.get().isAfter(started.get());
+        return unreadySince.isPresent()
+                && started.isPresent()
+                && unreadySince.get().isAfter(started.get());
     }
 
     /** Returns the start time of the newest running container. */

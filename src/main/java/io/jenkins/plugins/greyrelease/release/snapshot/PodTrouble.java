@@ -20,7 +20,7 @@ public final class PodTrouble {
      */
     public static Optional<String> failing(Pod pod, Instant now) {
         return obvious(pod)
-                .or(() -> probing(pod).filter(why -> PodState.runs(pod) && !PodState.mayStillStart(pod, now)));
+                .or(() -> probing(pod).filter(reason -> PodState.runs(pod) && !PodState.mayStillStart(pod, now)));
     }
 
     /** Returns the reason why the pod is not ready. */
@@ -41,17 +41,17 @@ public final class PodTrouble {
         ContainerStateTerminated last = container.getLastState() == null
                 ? null
                 : container.getLastState().getTerminated();
-        String died = last == null ? "" : "last exit code " + last.getExitCode();
+        String lastExit = last == null ? "" : "last exit code " + last.getExitCode();
         if (waiting != null && waiting.getReason() != null && !isStarting(waiting.getReason())) {
             return Optional.of(container.getName() + " waits: " + waiting.getReason()
                     + (waiting.getMessage() == null ? "" : " (" + waiting.getMessage() + ")")
-                    + (died.isEmpty() ? "" : ", " + died));
+                    + (lastExit.isEmpty() ? "" : ", " + lastExit));
         }
         int restarts = container.getRestartCount() == null ? 0 : container.getRestartCount();
         return restarts == 0
                 ? Optional.empty()
                 : Optional.of(container.getName() + " restarted " + CountText.times(restarts)
-                        + (died.isEmpty() ? "" : ", " + died));
+                        + (lastExit.isEmpty() ? "" : ", " + lastExit));
     }
 
     private static boolean isStarting(String reason) {

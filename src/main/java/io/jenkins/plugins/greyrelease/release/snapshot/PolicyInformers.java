@@ -128,7 +128,7 @@ final class PolicyInformers {
     synchronized void close() {
         isClosed = true;
         for (Cache cache : caches) {
-            cache.reflector().forget(onChange);
+            cache.reflector().removeListener(onChange);
             informers.release(cluster, cache.kind(), namespace);
         }
         caches.clear();

@@ -54,9 +54,9 @@ public final class PolicyReader {
 
     /** Fails with a {@link KubeException} if the cluster does not respond. */
     public static CompletableFuture<Result> read(Cluster cluster, String namespace) {
-        List<Right> rights =
+        List<Right> permissions =
                 Stream.of(PolicyKind.values()).map(Right::ofPolicies).toList();
-        return RightsReview.missing(cluster, rights, namespace).thenCompose(lacks -> {
+        return RightsReview.missing(cluster, permissions, namespace).thenCompose(lacks -> {
             List<PolicyKind> unreadable = new ArrayList<>();
             List<CompletableFuture<Optional<Served>>> lists = new ArrayList<>();
             for (PolicyKind type : PolicyKind.values()) {

@@ -18,7 +18,7 @@ import java.util.Optional;
  * checks and traffic see a workload only through this view. The workload must exist.
  */
 public interface RolloutView {
-    AppSnapshot seen();
+    AppSnapshot snapshot();
 
     RolloutGoal goal();
 
@@ -33,10 +33,10 @@ public interface RolloutView {
     Optional<? extends HasMetadata> canary();
 
     /** The pods of the version that is replaced. */
-    RevisionPods old();
+    RevisionPods oldPods();
 
     /** The pods that have the template of {@link #terms}. */
-    RevisionPods fresh();
+    RevisionPods newPods();
 
     /** The app's desired pod count. */
     int desired();
@@ -55,7 +55,7 @@ public interface RolloutView {
     }
 
     /** Whether the canary exists and is not being deleted. */
-    default boolean canaryLives() {
+    default boolean hasLiveCanary() {
         return canary().filter(c -> c.getMetadata().getDeletionTimestamp() == null)
                 .isPresent();
     }
@@ -65,7 +65,7 @@ public interface RolloutView {
     }
 
     /** Whether this release holds the workload's lock. */
-    default boolean held() {
+    default boolean holdsLock() {
         return terms().release().equals(stableLabel(ReleaseLabels.RELEASE));
     }
 
@@ -79,7 +79,7 @@ public interface RolloutView {
     }
 
     /** Whether this cluster rolls back. */
-    default boolean goingBack() {
+    default boolean rollsBack() {
         return phaseIs(ReleasePhase.BACK) || phaseIs(ReleasePhase.BACK_ALL);
     }
 
@@ -102,14 +102,16 @@ public interface RolloutView {
 
     /** Time since the last progress. */
     default Duration idle() {
-        return seen().now().minus(seen().progressedAt());
+        return snapshot().now().minus(snapshot().progressedAt());
     }
 
     /** Time until the progress deadline; zero or less if it has passed. */
     default Duration untilDeadline() {
         Duration limit = terms().progressDeadline();
         // A batch must not fail while it waits for a drain, so wait at least until a reservation becomes stale.
-        return (claimed() > 0 && limit.compareTo(DrainReservation.STALE) < 0 ? DrainReservation.STALE : limit)
+        return (claimed() > 0 && limit.compareTo(DrainReservation.STALE_AFTER) < 0
+                        ? DrainReservation.STALE_AFTER
+                        : limit)
                 .minus(idle());
     }
 }

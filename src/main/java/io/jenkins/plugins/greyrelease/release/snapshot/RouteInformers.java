@@ -44,16 +44,17 @@ final class RouteInformers {
     private final Cluster cluster;
     private final Informers informers;
     private final String namespace;
-    private final Runnable news;
+    private final Runnable onChange;
     private final List<Cache<?>> open = new ArrayList<>();
 
-    /** @param news called when an object has changed, or a cache has disconnected or reconnected */
-    RouteInformers(TrafficBackends backends, Cluster cluster, Informers informers, String namespace, Runnable news) {
+    /** @param onChange called when an object has changed, or a cache has disconnected or reconnected */
+    RouteInformers(
+            TrafficBackends backends, Cluster cluster, Informers informers, String namespace, Runnable onChange) {
         this.backends = backends;
         this.cluster = cluster;
         this.informers = informers;
         this.namespace = namespace;
-        this.news = news;
+        this.onChange = onChange;
     }
 
     /**
@@ -71,8 +72,8 @@ final class RouteInformers {
 
     private <T extends HasMetadata> Cache<T> open(TrafficBackend<T> backend) {
         Reflector<T> reflector = informers.acquire(cluster, backend.kind(), namespace, backend.selector());
-        reflector.listenState(news);
-        reflector.listen(List.of(ObjectKeys.EVERY), news);
+        reflector.listenState(onChange);
+        reflector.listen(List.of(ObjectKeys.EVERY), onChange);
         return new Cache<>(backend, reflector, new ConcurrentHashMap<>());
     }
 
@@ -101,7 +102,7 @@ final class RouteInformers {
     /** Releases the caches. */
     void close() {
         open.forEach(each -> {
-            each.reflector().forget(news);
+            each.reflector().removeListener(onChange);
             informers.release(
                     cluster, each.backend().kind(), namespace, each.backend().selector());
         });

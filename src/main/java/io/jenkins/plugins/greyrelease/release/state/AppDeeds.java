@@ -27,10 +27,10 @@ public final class AppDeeds {
     static final String KEY = "deeds.jsonl";
 
     /** The maximum number of lines kept. */
-    static final int KEPT = 200;
+    static final int MAX_LINES = 200;
 
-    private static final int LONGEST_TEXT = 1000;
-    private static final int TRIES = 5;
+    private static final int MAX_TEXT_LENGTH = 1000;
+    private static final int MAX_ATTEMPTS = 5;
 
     private AppDeeds() {}
 
@@ -48,36 +48,38 @@ public final class AppDeeds {
     }
 
     /** Adds a line to the record of the app in this cluster. */
-    public static CompletableFuture<Void> add(Cluster cluster, String namespace, String app, Deed deed) {
-        return add(cluster, namespace, ReleaseLabels.own(app), deed, 1);
+    public static CompletableFuture<Void> add(Cluster cluster, String namespace, String app, Deed action) {
+        return add(cluster, namespace, ReleaseLabels.objectName(app), action, 1);
     }
 
-    private static CompletableFuture<Void> add(Cluster cluster, String namespace, String name, Deed deed, int tries) {
+    private static CompletableFuture<Void> add(
+            Cluster cluster, String namespace, String name, Deed action, int attempt) {
         return KubeCalls.find(cluster, Kind.CONFIG_MAP, namespace, name)
                 .thenCompose(found -> found.isPresent()
-                        ? cluster.update(Kind.CONFIG_MAP, found.get(), with(found.get(), deed), WriteOptions.FOR_REAL)
+                        ? cluster.update(Kind.CONFIG_MAP, found.get(), with(found.get(), action), WriteOptions.FOR_REAL)
                         : cluster.create(
                                 Kind.CONFIG_MAP,
-                                with(ReleaseRecord.empty(namespace, name), deed),
+                                with(ReleaseRecord.empty(namespace, name), action),
                                 WriteOptions.FOR_REAL))
                 .<Void>thenApply(written -> null)
                 .exceptionallyCompose(failure -> {
                     KubeException cause = KubeCalls.cause(cluster.name(), "write configmap/" + name, failure);
                     boolean changed = cause.reason() == Reason.CONFLICT || cause.reason() == Reason.ALREADY_EXISTS;
-                    return changed && tries < TRIES
-                            ? add(cluster, namespace, name, deed, tries + 1)
+                    return changed && attempt < MAX_ATTEMPTS
+                            ? add(cluster, namespace, name, action, attempt + 1)
                             : CompletableFuture.failedFuture(cause);
                 });
     }
 
-    private static ConfigMap with(ConfigMap map, Deed deed) {
-        Message message = deed.message()
-                .map(text -> text.length() <= LONGEST_TEXT ? text : text.substring(0, LONGEST_TEXT) + "…");
+    private static ConfigMap with(ConfigMap map, Deed action) {
+        Message message = action.message()
+                .map(text -> text.length() <= MAX_TEXT_LENGTH ? text : text.substring(0, MAX_TEXT_LENGTH) + "…");
         List<String> lines = new ArrayList<>(lines(map));
-        lines.add(message.writeTo(
-                        Json.createObjectNode().put("at", deed.at().toString()).put("by", deed.by()))
+        lines.add(message.writeTo(Json.createObjectNode()
+                        .put("at", action.at().toString())
+                        .put("by", action.by()))
                 .toString());
-        List<String> kept = lines.subList(Math.max(0, lines.size() - KEPT), lines.size());
+        List<String> kept = lines.subList(Math.max(0, lines.size() - MAX_LINES), lines.size());
         return new ConfigMapBuilder(map)
                 .addToData(KEY, String.join("\n", kept) + "\n")
                 .build();

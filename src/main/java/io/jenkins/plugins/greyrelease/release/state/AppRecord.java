@@ -14,14 +14,14 @@ import java.util.Optional;
  * @param begun the origin of the newest release, as {@link ReleaseOrigin} writes it; empty if unknown
  */
 public record AppRecord(
-        List<RecordedEvent> events, List<String> clusters, List<ExcludedCluster> leftOut, String begun) {
+        List<RecordedEvent> events, List<String> clusters, List<ExcludedCluster> excluded, String originJson) {
     /** The value for an app without a record. */
     public static final AppRecord NONE = new AppRecord(List.of(), List.of(), List.of(), "");
 
     public AppRecord {
         events = List.copyOf(events);
         clusters = List.copyOf(clusters);
-        leftOut = List.copyOf(leftOut);
+        excluded = List.copyOf(excluded);
     }
 
     public static AppRecord of(ConfigMap map) {
@@ -40,6 +40,6 @@ public record AppRecord(
 
     /** Returns who started this release, or empty if unknown. */
     public Optional<ReleaseOrigin> origin(String release) {
-        return ReleaseOrigin.read(begun, release);
+        return ReleaseOrigin.read(originJson, release);
     }
 }

@@ -19,8 +19,8 @@ import java.util.concurrent.CompletableFuture;
  * them.
  */
 public final class ClusterExclusion {
-    private static final Duration AGAIN = Duration.ofSeconds(1);
-    private static final int TRIES = 10;
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
+    private static final int MAX_ATTEMPTS = 10;
 
     private final Cluster cluster;
     private final String namespace;
@@ -30,16 +30,17 @@ public final class ClusterExclusion {
     public ClusterExclusion(Cluster cluster, String namespace, String app, Scheduler scheduler) {
         this.cluster = cluster;
         this.namespace = namespace;
-        this.name = ReleaseLabels.own(app);
+        this.name = ReleaseLabels.objectName(app);
         this.scheduler = scheduler;
     }
 
     /** Completes when the clusters are recorded, or fails with a {@link KubeException}. */
     public CompletableFuture<Void> note(List<ExcludedCluster> clusters) {
-        return new Retry(scheduler, TRIES, AGAIN, ClusterExclusion::passes).call(() -> write(clusters));
+        return new Retry(scheduler, MAX_ATTEMPTS, RETRY_INTERVAL, ClusterExclusion::isRetryable)
+                .call(() -> write(clusters));
     }
 
-    private static boolean passes(Throwable failure) {
+    private static boolean isRetryable(Throwable failure) {
         // Another client may have created the record concurrently.
         return failure instanceof KubeException kube && (kube.passing() || kube.reason() == Reason.ALREADY_EXISTS);
     }
@@ -62,7 +63,7 @@ public final class ClusterExclusion {
         return new ConfigMapBuilder(map)
                 .addToData(
                         ExcludedCluster.KEY,
-                        ExcludedCluster.write(ExcludedCluster.changed(ExcludedCluster.in(map), clusters, Set.of(), "")))
+                        ExcludedCluster.write(ExcludedCluster.updated(ExcludedCluster.in(map), clusters, Set.of(), "")))
                 .build();
     }
 }

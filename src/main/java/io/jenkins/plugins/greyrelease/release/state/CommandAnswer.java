@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param done whether the command was executed; if not, nothing was changed
  * @param words the human-readable response
  */
-public record CommandAnswer(boolean done, String words) {
+public record CommandAnswer(boolean done, String description) {
     /** The key of the response in a record line. */
     public static final String KEY = "answer";
 
@@ -28,13 +28,13 @@ public record CommandAnswer(boolean done, String words) {
     private static final String UNKNOWN = "that is no order known here; nothing is done";
 
     /** The response to an executed command. */
-    public static CommandAnswer done(String words) {
-        return new CommandAnswer(true, words);
+    public static CommandAnswer done(String description) {
+        return new CommandAnswer(true, description);
     }
 
     /** The response to a rejected command. */
-    public static CommandAnswer refused(String why) {
-        return new CommandAnswer(false, REFUSED + why);
+    public static CommandAnswer refused(String reason) {
+        return new CommandAnswer(false, REFUSED + reason);
     }
 
     /** The response to a command that only later versions support. */
@@ -49,7 +49,7 @@ public record CommandAnswer(boolean done, String words) {
 
     /** Returns the event message. Earlier versions search the record for this text, so never reword it. */
     public Message message(String label) {
-        return Message.of("event.command-answered", "asked here for {0}: {1}", label, words);
+        return Message.of("event.command-answered", "asked here for {0}: {1}", label, description);
     }
 
     public String outcome() {
@@ -57,7 +57,7 @@ public record CommandAnswer(boolean done, String words) {
     }
 
     /** Returns the command that an event responds to, or empty if it was rejected or the event is not a response. */
-    public static Optional<CommandLabel> carriedOut(ReleaseEvent event) {
+    public static Optional<CommandLabel> executedCommand(ReleaseEvent event) {
         return event.message().code().equals(CODE) && event.outcome().equals(DONE)
                 ? CommandLabel.read(event.message().arg(0).text())
                 : Optional.empty();

@@ -17,31 +17,34 @@ import java.util.regex.Pattern;
  * @param by the issuer, sanitized for a label value
  */
 public record CommandLabel(Command command, String nonce, String by) {
-    private static final Pattern FORM = Pattern.compile("([a-z-]+)\\.([a-z0-9]+)\\.(.+)");
+    private static final Pattern LABEL_PATTERN = Pattern.compile("([a-z-]+)\\.([a-z0-9]+)\\.(.+)");
     /** A label value has at most 63 characters, some of which the command and nonce use. */
-    private static final int LONGEST = 32;
+    private static final int MAX_ISSUER_LENGTH = 32;
     /** The nonce prefix of commands that exclude clusters. */
-    private static final String WITHOUT = "less";
+    private static final String EXCLUSION_PREFIX = "less";
 
     public CommandLabel {
-        by = PauseReason.slug(by, LONGEST);
+        by = PauseReason.slug(by, MAX_ISSUER_LENGTH);
     }
 
     /** Whether a label in a cluster where this release has ended is addressed to this release. */
     public static boolean isFor(String release, String label) {
         return read(label)
-                .filter(order -> order.nonce().replaceFirst("^" + WITHOUT, "").startsWith(release))
+                .filter(parsed ->
+                        parsed.nonce().replaceFirst("^" + EXCLUSION_PREFIX, "").startsWith(release))
                 .isPresent();
     }
 
     /** Whether the owner must first read which clusters are excluded; see {@link ExcludedCluster}. */
-    public static boolean leavesOut(String label) {
-        return read(label).filter(order -> order.nonce().startsWith(WITHOUT)).isPresent();
+    public static boolean excludesClusters(String label) {
+        return read(label)
+                .filter(parsed -> parsed.nonce().startsWith(EXCLUSION_PREFIX))
+                .isPresent();
     }
 
     /** Returns a copy marked as excluding clusters. Earlier versions of this program ignore the mark. */
-    public CommandLabel leavingOut() {
-        return new CommandLabel(command, WITHOUT + nonce, by);
+    public CommandLabel withExclusionMark() {
+        return new CommandLabel(command, EXCLUSION_PREFIX + nonce, by);
     }
 
     /** The reason of a rollback that was caused by an abort or a rollback command. */
@@ -58,7 +61,7 @@ public record CommandLabel(Command command, String nonce, String by) {
 
     /** Parses the label. Returns empty if this version does not support the command. */
     public static Optional<CommandLabel> read(String label) {
-        Matcher matcher = FORM.matcher(label);
+        Matcher matcher = LABEL_PATTERN.matcher(label);
         return matcher.matches()
                 ? Arrays.stream(Command.values())
                         .filter(command -> word(command).equals(matcher.group(1)))

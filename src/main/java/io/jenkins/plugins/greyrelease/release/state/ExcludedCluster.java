@@ -22,7 +22,7 @@ import java.util.concurrent.CompletableFuture;
  * @param at the time of the exclusion
  * @param why who excluded the cluster, or the reason
  */
-public record ExcludedCluster(String cluster, String release, Instant at, String why) {
+public record ExcludedCluster(String cluster, String release, Instant at, String reason) {
     /** The ConfigMap key in the record. */
     static final String KEY = "left-out.json";
 
@@ -36,7 +36,7 @@ public record ExcludedCluster(String cluster, String release, Instant at, String
 
     /** Returns a copy bound to the given release. */
     public ExcludedCluster of(String other) {
-        return new ExcludedCluster(cluster, other, at, why);
+        return new ExcludedCluster(cluster, other, at, reason);
     }
 
     /** Whether this exclusion applies to the given cluster and release. */
@@ -46,7 +46,7 @@ public record ExcludedCluster(String cluster, String release, Instant at, String
 
     /** Reads the exclusions from an app's record in one cluster; none if there is no record. */
     public static CompletableFuture<List<ExcludedCluster>> in(Cluster cluster, String namespace, String app) {
-        return KubeCalls.find(cluster, Kind.CONFIG_MAP, namespace, ReleaseLabels.own(app))
+        return KubeCalls.find(cluster, Kind.CONFIG_MAP, namespace, ReleaseLabels.objectName(app))
                 .thenApply(map -> map.map(ExcludedCluster::in).orElse(List.of()));
     }
 
@@ -78,7 +78,7 @@ public record ExcludedCluster(String cluster, String release, Instant at, String
                 .put("cluster", each.cluster())
                 .put("release", each.release())
                 .put("at", each.at().toString())
-                .put("why", each.why()));
+                .put("why", each.reason()));
         return array.toString();
     }
 
@@ -87,13 +87,13 @@ public record ExcludedCluster(String cluster, String release, Instant at, String
      *
      * @param before the current exclusions
      * @param more newly excluded clusters; the newest release wins
-     * @param back clusters that have taken part in a release until its end
+     * @param rejoined clusters that have taken part in a release until its end
      * @param last the last release in the record, to which any leftovers in a cluster that was down belong
      */
-    static List<ExcludedCluster> changed(
-            List<ExcludedCluster> before, Collection<ExcludedCluster> more, Collection<String> back, String last) {
+    static List<ExcludedCluster> updated(
+            List<ExcludedCluster> before, Collection<ExcludedCluster> more, Collection<String> rejoined, String last) {
         List<ExcludedCluster> changed = new ArrayList<>(before);
-        changed.removeIf(each -> back.contains(each.cluster()));
+        changed.removeIf(each -> rejoined.contains(each.cluster()));
         for (ExcludedCluster each : more) {
             // Later releases that exclude the cluster do not change which release it still holds.
             boolean known = changed.stream()

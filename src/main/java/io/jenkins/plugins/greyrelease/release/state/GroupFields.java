@@ -27,7 +27,7 @@ import java.util.stream.StreamSupport;
  */
 final class GroupFields {
     /** The fields that format 1 always wrote, even with default values. */
-    private static final Set<String> ALWAYS = Set.of(
+    private static final Set<String> ALWAYS_WRITTEN = Set.of(
             "capacity",
             "maxSurge",
             "maxUnavailable",
@@ -62,7 +62,7 @@ final class GroupFields {
         Map<String, Object> fields = new LinkedHashMap<>();
         for (RecordComponent field : FIELDS.get(group.getClass())) {
             Object value = value(field, group);
-            if (ALWAYS.contains(field.getName()) || !value.equals(value(field, defaults))) {
+            if (ALWAYS_WRITTEN.contains(field.getName()) || !value.equals(value(field, defaults))) {
                 fields.put(field.getName(), value);
             }
         }
@@ -123,11 +123,11 @@ final class GroupFields {
             return node.asBoolean();
         } else if (type == Duration.class) {
             return Duration.parse(node.asText());
-        } else if (type instanceof Class<?> words && words.isEnum()) {
-            return Arrays.stream(words.getEnumConstants())
-                    .filter(word -> word.toString().equals(node.asText()))
+        } else if (type instanceof Class<?> enumType && enumType.isEnum()) {
+            return Arrays.stream(enumType.getEnumConstants())
+                    .filter(constant -> constant.toString().equals(node.asText()))
                     .findFirst()
-                    .orElseThrow(() -> new IllegalArgumentException(node + " is no " + words.getSimpleName()));
+                    .orElseThrow(() -> new IllegalArgumentException(node + " is no " + enumType.getSimpleName()));
         }
         return node.asText();
     }

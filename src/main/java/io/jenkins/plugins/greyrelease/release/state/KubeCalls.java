@@ -19,8 +19,8 @@ public final class KubeCalls {
      * Returns the {@code KubeException} behind a failure. Any other exception is a bug in this program, and becomes a
      * SERVER_ERROR with its message.
      */
-    public static KubeException cause(String cluster, String doing, Throwable failure) {
-        return KubeException.of(cluster, doing, failure);
+    public static KubeException cause(String cluster, String operation, Throwable failure) {
+        return KubeException.of(cluster, operation, failure);
     }
 
     /** Gets an object. Returns empty if the object or its kind does not exist. */

@@ -12,10 +12,10 @@ import java.util.Optional;
  */
 public record PauseReason(Cause cause, String about) {
     /** A label value has at most 63 characters, some of which the cause and a separator use. */
-    private static final int LONGEST = 50;
+    private static final int MAX_SUBJECT_LENGTH = 50;
 
     public PauseReason {
-        about = slug(about, LONGEST);
+        about = slug(about, MAX_SUBJECT_LENGTH);
     }
 
     /** The kinds of pauses. */
@@ -57,7 +57,7 @@ public record PauseReason(Cause cause, String about) {
     }
 
     /** Returns a description such as {@code paused by alice}. */
-    public String words() {
+    public String describe() {
         return message().text();
     }
 
@@ -71,8 +71,8 @@ public record PauseReason(Cause cause, String about) {
     }
 
     /** Reduces a string to the characters and length that a label value allows. */
-    static String slug(String text, int longest) {
+    static String slug(String text, int maxLength) {
         String plain = text.replaceAll("[^A-Za-z0-9._-]+", "-").replaceAll("^[^A-Za-z0-9]+", "");
-        return plain.substring(0, Math.min(longest, plain.length())).replaceAll("[^A-Za-z0-9]+$", "");
+        return plain.substring(0, Math.min(maxLength, plain.length())).replaceAll("[^A-Za-z0-9]+$", "");
     }
 }

@@ -33,12 +33,12 @@ public final class PlanBinding {
      * @param plan value of {@link ReleaseLabels#PLAN}
      * @return empty if the label belongs to another plan or version
      */
-    public static Optional<PlanRequest> named(String plan, ReleaseSpec spec) {
+    public static Optional<PlanRequest> matching(String plan, ReleaseSpec spec) {
         Stream<PlanRequest> before = spec.change() instanceof Change.Manifest manifest
                 ? manifest.readBefore().stream()
-                        .map(read -> of(spec, manifest(TemplateHash.before(WorkloadFields.template(read)))))
+                        .map(read -> of(spec, manifest(TemplateHash.format1Hash(WorkloadFields.template(read)))))
                 : Stream.empty();
-        return Stream.concat(Stream.of(spec, spec.inThoseLeft()).map(PlanBinding::of), before)
+        return Stream.concat(Stream.of(spec, spec.inRemainingClusters()).map(PlanBinding::of), before)
                 .filter(request -> label(request.hash()).equals(plan))
                 .findFirst();
     }
@@ -90,7 +90,8 @@ public final class PlanBinding {
             return manifest(TemplateHash.of(manifest.template()));
         }
         if (change instanceof Change.Configured configured) {
-            return configured.code().map(code -> change(code) + " with ").orElse("") + words(configured.files());
+            return configured.code().map(code -> change(code) + " with ").orElse("")
+                    + describeConfig(configured.files());
         }
         if (change instanceof Change.Patched patched) {
             return patched.rest().map(rest -> change(rest) + " with ").orElse("") + "patch "
@@ -98,11 +99,11 @@ public final class PlanBinding {
         }
         Change.Earlier earlier = (Change.Earlier) change;
         return earlier.version()
-                .map(PlanBinding::back)
+                .map(PlanBinding::describeRollback)
                 .orElseGet(() -> "earlier " + earlier.to().orElse(""));
     }
 
-    private static String words(Configuration config) {
+    private static String describeConfig(Configuration config) {
         Configuration.Place place = config.place();
         return "configuration " + config.files().hash()
                 + place.mountPath().map(path -> " at " + path).orElse("")
@@ -110,8 +111,8 @@ public final class PlanBinding {
                 + place.replaces().map(name -> " instead of " + name).orElse("");
     }
 
-    private static String back(RollbackTarget version) {
-        return "back to image " + version.words()
+    private static String describeRollback(RollbackTarget version) {
+        return "back to image " + version.describe()
                 + (version.templates().isEmpty() ? "" : " with template " + String.join(" or ", version.templates()));
     }
 

@@ -134,12 +134,12 @@ public final class ReleaseLabels {
     }
 
     /** Whether a label belongs to a drain's reservation, which a release does not clean up. */
-    public static boolean isDrains(String key) {
+    public static boolean isDrainLabel(String key) {
         return key.equals(DRAINED) || key.equals(DRAINED_BY);
     }
 
     /** The name of an app's Lease and of its record. */
-    public static String own(String app) {
+    public static String objectName(String app) {
         return MANAGER + "-" + app;
     }
 }

@@ -40,14 +40,14 @@ public record ReleaseOrigin(String by, Instant since) {
     /** Reads the origin of a release from a cluster's record, if present. */
     public static CompletableFuture<Optional<ReleaseOrigin>> find(
             Cluster cluster, String namespace, String app, String release) {
-        return KubeCalls.find(cluster, Kind.CONFIG_MAP, namespace, ReleaseLabels.own(app))
+        return KubeCalls.find(cluster, Kind.CONFIG_MAP, namespace, ReleaseLabels.objectName(app))
                 .thenApply(map -> map.flatMap(each -> Optional.ofNullable(each.getData()))
                         .map(data -> data.get(KEY))
                         .flatMap(text -> read(text, release)));
     }
 
     /** Returns a description such as {@code begun by run shop/cart#7 at 2026-01-05T10:00:00Z}. */
-    public String words() {
+    public String describe() {
         return "begun " + (by.isEmpty() ? "" : "by " + by + " ") + "at " + since.truncatedTo(ChronoUnit.SECONDS);
     }
 

@@ -32,7 +32,7 @@ import java.util.function.Consumer;
 /**
  * The record of an app's releases in one cluster: a ConfigMap with one JSON line per event, for users and audits. It
  * holds hashes, sizes, names and times, never manifests or secrets, and no decision depends on it. The newest
- * {@value #KEPT} lines are kept.
+ * {@value #MAX_LINES} lines are kept.
  *
  * <p>Only one write is in flight at a time, and lines added in the meantime go into the next. Progress lines are
  * buffered so that several share one write. All other lines, such as votes, command responses, pauses and failures, are
@@ -45,7 +45,7 @@ public final class ReleaseRecord {
     /**
      * The maximum number of lines. At about 400 characters each, they stay far below the 1 MiB limit of a ConfigMap.
      */
-    static final int KEPT = 500;
+    static final int MAX_LINES = 500;
 
     public static final String EVENTS = "events.jsonl";
     /** The key for the specification of the newest release; see {@link ReleaseSpecJson}. */
@@ -55,12 +55,12 @@ public final class ReleaseRecord {
      * The maximum total length, within the 1 MiB limit of a ConfigMap. Needed because votes produce longer lines than
      * other events.
      */
-    private static final int LONGEST = 700_000;
+    private static final int MAX_TOTAL_LENGTH = 700_000;
     /**
      * Longer lines are shortened, so that one line cannot push out all others. The longest real lines have about 50,000
      * characters.
      */
-    private static final int LONGEST_LINE = 100_000;
+    private static final int MAX_LINE_LENGTH = 100_000;
     /** Events that the cluster's labels also reflect, so their lines may be buffered. */
     private static final Set<ReleaseEvent.Kind> PROGRESS = EnumSet.of(
             ReleaseEvent.Kind.CLUSTER_STARTED,
@@ -70,45 +70,45 @@ public final class ReleaseRecord {
             ReleaseEvent.Kind.SOAKING,
             ReleaseEvent.Kind.HANDOVER);
 
-    private static final Duration GATHER = Duration.ofSeconds(5);
+    private static final Duration BUFFER_DELAY = Duration.ofSeconds(5);
     /** How long the end of a release waits for the record to be written. */
-    private static final Duration LAST = Duration.ofMinutes(2);
+    private static final Duration FLUSH_TIMEOUT = Duration.ofMinutes(2);
 
     private final Cluster cluster;
     private final String namespace;
     private final String name;
-    private final Map<String, String> beside;
+    private final Map<String, String> extraData;
     private final Scheduler scheduler;
     private final Executor serial;
     private final Backoff backoff;
     private final Consumer<String> problem;
-    private final ArrayDeque<String> waiting = new ArrayDeque<>();
+    private final ArrayDeque<String> pendingLines = new ArrayDeque<>();
     private final List<CompletableFuture<Void>> flushes = new ArrayList<>();
     /** The number of pending lines, the oldest ones, that are in the current write. */
     private int writing;
     /** Whether the last write may have succeeded although it was reported as failed. */
     private boolean uncertain;
 
-    private boolean sleeps;
+    private boolean backingOff;
     /** Whether a pending line must be written immediately. */
     private boolean urgent;
 
-    private boolean gathers;
+    private boolean buffering;
     private boolean open;
     private KubeException cause;
-    private List<ExcludedCluster> leftOut = List.of();
-    private Set<String> back = Set.of();
+    private List<ExcludedCluster> excluded = List.of();
+    private Set<String> rejoined = Set.of();
 
     /**
-     * @param beside additional ConfigMap entries; other existing keys are preserved
+     * @param extraData additional ConfigMap entries; other existing keys are preserved
      * @param problem receives a message about lines that could not be written
      */
     public ReleaseRecord(
-            Cluster cluster, ReleaseSpec spec, Map<String, String> beside, Pace pace, Consumer<String> problem) {
+            Cluster cluster, ReleaseSpec spec, Map<String, String> extraData, Pace pace, Consumer<String> problem) {
         this.cluster = cluster;
         this.namespace = spec.namespace();
-        this.name = ReleaseLabels.own(spec.app());
-        this.beside = Map.copyOf(beside);
+        this.name = ReleaseLabels.objectName(spec.app());
+        this.extraData = Map.copyOf(extraData);
         this.scheduler = pace.scheduler();
         this.serial = pace.serial();
         this.backoff = new Backoff(pace.ids(), Duration.ofMillis(500), Duration.ofSeconds(30));
@@ -121,7 +121,7 @@ public final class ReleaseRecord {
     /** Whether the record of a cluster has lines of this release; false if there is no record. */
     public static CompletableFuture<Boolean> mentions(Cluster cluster, ReleaseSpec spec, String release) {
         return KubeCalls.orElse(
-                cluster.get(Kind.CONFIG_MAP, spec.namespace(), ReleaseLabels.own(spec.app()))
+                cluster.get(Kind.CONFIG_MAP, spec.namespace(), ReleaseLabels.objectName(spec.app()))
                         .thenApply(map -> map.getData() != null
                                 && map.getData().getOrDefault(EVENTS, "").contains("\"release\":\"" + release + "\"")),
                 false);
@@ -133,28 +133,28 @@ public final class ReleaseRecord {
      */
     public static CompletableFuture<Optional<ReleaseSpec>> request(
             Cluster cluster, String namespace, String app, String plan) {
-        return KubeCalls.find(cluster, Kind.CONFIG_MAP, namespace, ReleaseLabels.own(app))
+        return KubeCalls.find(cluster, Kind.CONFIG_MAP, namespace, ReleaseLabels.objectName(app))
                 .thenApply(map -> ReleaseSpecJson.in(map, plan));
     }
 
     /** All lines of an app's record; empty if there is none. */
     public static CompletableFuture<String> events(Cluster cluster, String namespace, String app) {
-        return KubeCalls.find(cluster, Kind.CONFIG_MAP, namespace, ReleaseLabels.own(app))
+        return KubeCalls.find(cluster, Kind.CONFIG_MAP, namespace, ReleaseLabels.objectName(app))
                 .thenApply(map -> map.flatMap(each -> Optional.ofNullable(each.getData()))
                         .map(data -> data.get(EVENTS))
                         .orElse(""));
     }
 
     /** Sets the clusters excluded from the release. They are stored with the next line. */
-    public void leftOut(List<ExcludedCluster> clusters) {
-        leftOut = List.copyOf(clusters);
+    public void setExcluded(List<ExcludedCluster> clusters) {
+        excluded = List.copyOf(clusters);
     }
 
     /**
      * Sets the clusters that took part in the release until its end. Their exclusions are removed with the next line.
      */
-    public void back(Set<String> clusters) {
-        back = Set.copyOf(clusters);
+    public void setRejoined(Set<String> clusters) {
+        rejoined = Set.copyOf(clusters);
     }
 
     /**
@@ -192,32 +192,32 @@ public final class ReleaseRecord {
             line.put("outcome", event.outcome());
         }
         more.ifPresent(value -> line.set(key, value));
-        waiting.add(written(line, key));
-        while (waiting.size() > KEPT && writing == 0) {
+        pendingLines.add(serialize(line, key));
+        while (pendingLines.size() > MAX_LINES && writing == 0) {
             // The record would drop this line anyway.
-            waiting.remove();
+            pendingLines.remove();
         }
         urgent |= !PROGRESS.contains(event.kind()) || more.isPresent();
-        soon();
+        scheduleWrite();
     }
 
     /** Writes the buffered lines now. */
-    public void hurry() {
-        if (waiting.size() > writing) {
+    public void writeBuffered() {
+        if (pendingLines.size() > writing) {
             urgent = true;
-            soon();
+            scheduleWrite();
         }
     }
 
-    private void soon() {
+    private void scheduleWrite() {
         if (urgent || !flushes.isEmpty()) {
             serial.execute(this::write); // batched with concurrent lines
-        } else if (open && !gathers) {
-            gathers = true;
+        } else if (open && !buffering) {
+            buffering = true;
             scheduler.after(
-                    GATHER,
+                    BUFFER_DELAY,
                     () -> serial.execute(() -> {
-                        gathers = false;
+                        buffering = false;
                         write();
                     }));
         }
@@ -227,24 +227,24 @@ public final class ReleaseRecord {
      * Serializes a line. If it is too long, first shortens the arguments, which repeat the text, and then drops the
      * details and truncates the text.
      */
-    private static String written(ObjectNode line, String key) {
+    private static String serialize(ObjectNode line, String key) {
         int length = line.toString().length();
-        if (length > LONGEST_LINE) {
+        if (length > MAX_LINE_LENGTH) {
             List<Message> args = Message.read(line).args();
             ArrayNode shortened = line.putArray("args");
-            args.forEach(each -> shortened.add(start(each.text(), LONGEST_LINE / 200)));
+            args.forEach(each -> shortened.add(truncate(each.text(), MAX_LINE_LENGTH / 200)));
         }
-        if (line.toString().length() > LONGEST_LINE) {
+        if (line.toString().length() > MAX_LINE_LENGTH) {
             line.remove(key);
             line.put(
                     "text",
-                    start(line.path("text").asText(), LONGEST_LINE / 10) + "… (shortened: this line had " + length
+                    truncate(line.path("text").asText(), MAX_LINE_LENGTH / 10) + "… (shortened: this line had " + length
                             + " characters)");
         }
         return line.toString();
     }
 
-    private static String start(String text, int length) {
+    private static String truncate(String text, int length) {
         return text.substring(0, Math.min(text.length(), length));
     }
 
@@ -258,61 +258,61 @@ public final class ReleaseRecord {
         flushes.add(done);
         write();
         settle(false);
-        scheduler.after(LAST, () -> serial.execute(() -> settle(!done.isDone())));
+        scheduler.after(FLUSH_TIMEOUT, () -> serial.execute(() -> settle(!done.isDone())));
         return done;
     }
 
     private void write() {
-        if (!open || writing > 0 || sleeps || waiting.isEmpty()) {
+        if (!open || writing > 0 || backingOff || pendingLines.isEmpty()) {
             return;
         }
-        List<String> lines = List.copyOf(waiting);
+        List<String> lines = List.copyOf(pendingLines);
         writing = lines.size();
         urgent = false;
         cluster.get(Kind.CONFIG_MAP, namespace, name)
                 .thenCompose(found -> cluster.update(Kind.CONFIG_MAP, found, with(found, lines), WriteOptions.FOR_REAL))
                 .exceptionallyCompose(failure -> {
-                    KubeException why = cause(failure);
-                    return why.reason() == Reason.NOT_FOUND
+                    KubeException error = cause(failure);
+                    return error.reason() == Reason.NOT_FOUND
                             ? cluster.create(
                                     Kind.CONFIG_MAP, with(empty(namespace, name), lines), WriteOptions.FOR_REAL)
-                            : CompletableFuture.failedFuture(why);
+                            : CompletableFuture.failedFuture(error);
                 })
-                .whenComplete((written, failure) -> serial.execute(() -> wrote(failure)));
+                .whenComplete((written, failure) -> serial.execute(() -> onWriteComplete(failure)));
     }
 
-    private void wrote(Throwable failure) {
+    private void onWriteComplete(Throwable failure) {
         int count = writing;
         writing = 0;
         uncertain = failure != null;
         cause = failure == null ? null : cause(failure);
         if (cause == null) {
             for (int i = 0; i < count; i++) {
-                waiting.remove();
+                pendingLines.remove();
             }
             backoff.reset();
-            if (!waiting.isEmpty()) {
-                soon();
+            if (!pendingLines.isEmpty()) {
+                scheduleWrite();
             }
         } else if (cause.passing() || cause.reason() == Reason.ALREADY_EXISTS) {
-            sleeps = true;
+            backingOff = true;
             scheduler.after(
                     backoff.next(cause.retryAfter()),
                     () -> serial.execute(() -> {
-                        sleeps = false;
+                        backingOff = false;
                         write();
                     }));
         }
-        settle(cause != null && !sleeps);
+        settle(cause != null && !backingOff);
     }
 
     /** Completes pending {@link #flush} calls when all lines are written or abandoned. */
     private void settle(boolean givenUp) {
-        if (flushes.isEmpty() || !givenUp && !waiting.isEmpty()) {
+        if (flushes.isEmpty() || !givenUp && !pendingLines.isEmpty()) {
             return;
         }
-        if (!waiting.isEmpty()) {
-            problem.accept("the record in configmap/" + name + " misses the last " + waiting.size()
+        if (!pendingLines.isEmpty()) {
+            problem.accept("the record in configmap/" + name + " misses the last " + pendingLines.size()
                     + " lines, which are in this log: " + (cause == null ? "no answer yet" : cause.getMessage()));
         }
         List<CompletableFuture<Void>> all = List.copyOf(flushes);
@@ -337,23 +337,23 @@ public final class ReleaseRecord {
     private ConfigMap with(ConfigMap map, List<String> lines) {
         String before = map.getData() == null ? "" : map.getData().getOrDefault(EVENTS, "");
         List<String> all = new ArrayList<>(before.isEmpty() ? List.of() : Arrays.asList(before.split("\n")));
-        Set<String> there = uncertain ? Set.copyOf(all) : Set.of();
-        lines.stream().filter(line -> !there.contains(line)).forEach(all::add);
+        Set<String> existing = uncertain ? Set.copyOf(all) : Set.of();
+        lines.stream().filter(line -> !existing.contains(line)).forEach(all::add);
         int from = all.size();
         int length = 0;
-        while (from > Math.max(0, all.size() - KEPT)
-                && length + all.get(from - 1).length() < LONGEST) {
+        while (from > Math.max(0, all.size() - MAX_LINES)
+                && length + all.get(from - 1).length() < MAX_TOTAL_LENGTH) {
             from--;
             length += all.get(from).length() + 1;
         }
         String kept = String.join("\n", all.subList(from, all.size())) + "\n";
         ConfigMapBuilder changed =
-                new ConfigMapBuilder(map).addToData(EVENTS, kept).addToData(beside);
+                new ConfigMapBuilder(map).addToData(EVENTS, kept).addToData(extraData);
         String last = RecordLines.newest(before).map(RecordLines.Line::release).orElse("");
-        List<ExcludedCluster> out = ExcludedCluster.changed(ExcludedCluster.in(map), leftOut, back, last);
-        return (out.isEmpty()
+        List<ExcludedCluster> exclusions = ExcludedCluster.updated(ExcludedCluster.in(map), excluded, rejoined, last);
+        return (exclusions.isEmpty()
                         ? changed.removeFromData(ExcludedCluster.KEY)
-                        : changed.addToData(ExcludedCluster.KEY, ExcludedCluster.write(out)))
+                        : changed.addToData(ExcludedCluster.KEY, ExcludedCluster.write(exclusions)))
                 .build();
     }
 }

@@ -42,7 +42,7 @@ public final class ReleaseSpecJson {
      * @return empty for a release that only rolls another one back, because it does not have the other's specification
      */
     public static Optional<String> of(ReleaseSpec spec, String plan) {
-        return Stream.of(spec, spec.inThoseLeft())
+        return Stream.of(spec, spec.inRemainingClusters())
                 .filter(each ->
                         plan.equals(PlanBinding.label(PlanBinding.of(each).hash())))
                 .map(ReleaseSpecJson::write)

@@ -41,7 +41,7 @@ public record RolloutTerms(
         SurgeLimits surgeLimits,
         Duration minReady,
         int maxReplicas,
-        String expects,
+        String expectedHash,
         String applied,
         PodLimits podLimits,
         Timing timing,
@@ -65,10 +65,10 @@ public record RolloutTerms(
      * Returns {@code new} or {@code old}, for messages. In a cluster that is being reverted, the target template is the
      * old one.
      *
-     * @param wanted whether to name the version with {@link #template}
+     * @param target whether to name the version with {@link #template}
      */
-    public Message version(boolean wanted) {
-        return wanted == revert ? Message.of("status.old", "old") : Message.of("status.new", "new");
+    public Message version(boolean target) {
+        return target == revert ? Message.of("status.old", "old") : Message.of("status.new", "new");
     }
 
     /** Name of the canary Deployment. */

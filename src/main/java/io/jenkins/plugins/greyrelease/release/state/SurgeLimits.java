@@ -25,7 +25,7 @@ public record SurgeLimits(String maxSurge, String maxUnavailable) {
     }
 
     /** Whether both limits resolve to 0 for this pod count, so that no pod could be replaced. */
-    public boolean standStill(int desired) {
+    public boolean bothZero(int desired) {
         return desired > 0 && resolve(maxSurge, desired, true) == 0 && unavailable(desired) == 0;
     }
 
@@ -34,11 +34,11 @@ public record SurgeLimits(String maxSurge, String maxUnavailable) {
         return maxUnavailable.replace("%", "p");
     }
 
-    private static int resolve(String amount, int total, boolean up) {
+    private static int resolve(String amount, int total, boolean roundUp) {
         if (!amount.endsWith("%")) {
             return Integer.parseInt(amount);
         }
         long hundredths = (long) total * Integer.parseInt(amount.substring(0, amount.length() - 1));
-        return (int) (up ? (hundredths + 99) / 100 : hundredths / 100);
+        return (int) (roundUp ? (hundredths + 99) / 100 : hundredths / 100);
     }
 }

@@ -34,10 +34,10 @@ public final class TemplateHash {
      * hundred times as much as hashing it. Weak keys let an entry be collected with its template. Templates are never
      * modified in place.
      */
-    private static final Map<PodTemplateSpec, Canonical> KNOWN = Collections.synchronizedMap(new WeakHashMap<>());
+    private static final Map<PodTemplateSpec, Canonical> BY_EQUALITY = Collections.synchronizedMap(new WeakHashMap<>());
 
     /** An identity-keyed cache in front of the equality-keyed one, whose lookup hashes every field of the template. */
-    private static final Map<PodTemplateSpec, Canonical> SEEN =
+    private static final Map<PodTemplateSpec, Canonical> BY_IDENTITY =
             new MapMaker().weakKeys().makeMap();
 
     /**
@@ -46,20 +46,20 @@ public final class TemplateHash {
      * @param before the format 1 hash of the same text
      * @param misread the format 1 hash of the template when read from a cluster, with misread file modes
      */
-    private record Canonical(String text, String hash, String before, String misread) {}
+    private record Canonical(String text, String hash, String format1Hash, String misread) {}
 
-    private static final String READ_RIGHT = "\nfile modes as they are";
+    private static final String CORRECT_MODES_SUFFIX = "\nfile modes as they are";
 
     private TemplateHash() {}
 
     /** Returns the first 16 hex digits of the SHA-256 of the template's canonical form, for use as a label value. */
     public static String of(PodTemplateSpec template) {
-        return known(template).hash();
+        return cachedCanonical(template).hash();
     }
 
     /** Returns the format 1 hash of a template with the same text, such as one from a manifest. */
-    static String before(PodTemplateSpec template) {
-        return known(template).before();
+    static String format1Hash(PodTemplateSpec template) {
+        return cachedCanonical(template).format1Hash();
     }
 
     /**
@@ -69,38 +69,39 @@ public final class TemplateHash {
      * @param label value of {@link ReleaseLabels#TEMPLATE}, {@link ReleaseLabels#TARGET} or
      *     {@link ReleaseLabels#ORIGIN}
      */
-    public static boolean is(String label, PodTemplateSpec template) {
-        Canonical known = known(template);
+    public static boolean matches(String label, PodTemplateSpec template) {
+        Canonical known = cachedCanonical(template);
         return label.equals(known.hash()) || label.equals(known.misread());
     }
 
     /** Whether both templates produce the same pods. */
     public static boolean same(PodTemplateSpec one, PodTemplateSpec other) {
-        return one == other || known(one).text().equals(known(other).text());
+        return one == other
+                || cachedCanonical(one).text().equals(cachedCanonical(other).text());
     }
 
-    private static Canonical known(PodTemplateSpec template) {
-        Canonical seen = SEEN.get(template);
+    private static Canonical cachedCanonical(PodTemplateSpec template) {
+        Canonical seen = BY_IDENTITY.get(template);
         if (seen == null) {
-            seen = equalOne(template);
-            SEEN.put(template, seen);
+            seen = cachedByEquality(template);
+            BY_IDENTITY.put(template, seen);
         }
         return seen;
     }
 
     /** Uses the equality-keyed cache. Two threads may compute the same entry. */
-    private static Canonical equalOne(PodTemplateSpec template) {
-        Canonical known = KNOWN.get(template);
+    private static Canonical cachedByEquality(PodTemplateSpec template) {
+        Canonical known = BY_EQUALITY.get(template);
         if (known == null) {
             JsonNode tree = canonical(template);
             String text = tree.toString();
-            String before = sha256(text);
+            String format1Hash = sha256(text);
             // A file mode may have been misread. If a user repairs it, the hash must change, so that the repair is not
             // mistaken for the release's own write.
-            String hash = FileModes.mayBeMisread(tree) ? sha256(text + READ_RIGHT) : before;
+            String hash = FileModes.mayBeMisread(tree) ? sha256(text + CORRECT_MODES_SUFFIX) : format1Hash;
             known = new Canonical(
-                    text, hash, before, sha256(FileModes.misread(tree).toString()));
-            KNOWN.put(template, known);
+                    text, hash, format1Hash, sha256(FileModes.misread(tree).toString()));
+            BY_EQUALITY.put(template, known);
         }
         return known;
     }

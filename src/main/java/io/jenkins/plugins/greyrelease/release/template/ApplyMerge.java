@@ -79,11 +79,11 @@ final class ApplyMerge {
         file.properties().forEach(field -> {
             String name = field.getKey();
             JsonNode value = field.getValue();
-            JsonNode there = now.path(name);
-            if (value.isObject() && there.isObject()) {
-                merged.set(name, of(before.path(name), value, there));
-            } else if (value.isArray() && there.isArray() && merges(name)) {
-                merged.set(name, list(name, before.path(name), value, there));
+            JsonNode existing = now.path(name);
+            if (value.isObject() && existing.isObject()) {
+                merged.set(name, of(before.path(name), value, existing));
+            } else if (value.isArray() && existing.isArray() && merges(name)) {
+                merged.set(name, list(name, before.path(name), value, existing));
             } else {
                 merged.set(name, value);
             }
@@ -97,9 +97,9 @@ final class ApplyMerge {
         }
         List<JsonNode> wanted = new ArrayList<>();
         for (JsonNode item : file) {
-            Optional<JsonNode> there = find(name, now, item);
+            Optional<JsonNode> existing = find(name, now, item);
             JsonNode old = find(name, before, item).orElse(JSON.objectNode());
-            ObjectNode merged = there.map(each -> of(old, item, each)).orElseGet(item::deepCopy);
+            ObjectNode merged = existing.map(each -> of(old, item, each)).orElseGet(item::deepCopy);
             if (ONE_OF.contains(name)) {
                 merged.retain(names(item));
             }
@@ -112,20 +112,20 @@ final class ApplyMerge {
      * Orders the file's items as in the file. Items added by other clients stay before the item that currently follows
      * them (mergeSortedSlice). As in the API server, new items take the places of removed ones at the end of the list.
      */
-    private static ArrayNode ordered(String name, List<JsonNode> others, List<JsonNode> wanted, JsonNode there) {
-        List<String> now = keys(name, there);
-        List<String> fresh =
+    private static ArrayNode ordered(String name, List<JsonNode> others, List<JsonNode> wanted, JsonNode existing) {
+        List<String> now = keys(name, existing);
+        List<String> addedKeys =
                 new ArrayList<>(wanted.stream().map(item -> key(name, item)).toList());
-        List<String> stay = new ArrayList<>(fresh);
-        others.forEach(item -> stay.add(key(name, item)));
-        fresh.removeAll(now);
-        now.retainAll(stay);
-        now.addAll(fresh.subList(0, Math.min(fresh.size(), there.size() - now.size())));
+        List<String> keptKeys = new ArrayList<>(addedKeys);
+        others.forEach(item -> keptKeys.add(key(name, item)));
+        addedKeys.removeAll(now);
+        now.retainAll(keptKeys);
+        now.addAll(addedKeys.subList(0, Math.min(addedKeys.size(), existing.size() - now.size())));
         ArrayNode list = JSON.arrayNode();
         int next = 0;
         for (JsonNode item : wanted) {
-            int place = now.indexOf(key(name, item));
-            while (next < others.size() && now.indexOf(key(name, others.get(next))) < place) {
+            int position = now.indexOf(key(name, item));
+            while (next < others.size() && now.indexOf(key(name, others.get(next))) < position) {
                 list.add(others.get(next++));
             }
             list.add(item);

@@ -41,7 +41,7 @@ final class ConfigMount {
         if (containers.isEmpty()) {
             problems.bad("container", place.container().orElse(""), "the pod has no such container");
         }
-        moved(pod);
+        removeStaleMounts(pod);
         containers.forEach(container -> mount(pod, container));
     }
 
@@ -56,13 +56,13 @@ final class ConfigMount {
     }
 
     /** Removes the mounts that earlier releases created at other paths. */
-    private void moved(ObjectNode pod) {
+    private void removeStaleMounts(ObjectNode pod) {
         for (String list : List.of("containers", "initContainers")) {
             for (JsonNode container : pod.path(list)) {
                 Iterator<JsonNode> mounts = container.path(MOUNTS).elements();
                 while (mounts.hasNext()) {
                     JsonNode mount = mounts.next();
-                    if (mount.path(NAME).asText().equals(VOLUME) && !isHere(mount)) {
+                    if (mount.path(NAME).asText().equals(VOLUME) && !isAtPath(mount)) {
                         mounts.remove();
                     }
                 }
@@ -72,7 +72,7 @@ final class ConfigMount {
 
     private void mount(ObjectNode pod, ObjectNode container) {
         for (JsonNode mount : container.path(MOUNTS)) {
-            if (isHere(mount)) {
+            if (isAtPath(mount)) {
                 replace(pod, mount.path(NAME).asText(), container);
                 return;
             }
@@ -108,7 +108,7 @@ final class ConfigMount {
         return Optional.empty();
     }
 
-    private boolean isHere(JsonNode mount) {
+    private boolean isAtPath(JsonNode mount) {
         return mount.path(PATH).asText().replaceFirst("(?<=.)/+$", "").equals(path);
     }
 }

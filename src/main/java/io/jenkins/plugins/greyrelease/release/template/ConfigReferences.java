@@ -32,7 +32,7 @@ public final class ConfigReferences {
     /** Returns the names of all ConfigMaps that the template references. */
     public static Set<String> names(PodTemplateSpec template) {
         Set<String> names = new TreeSet<>();
-        found(Json.valueToTree(template), any -> true)
+        findReferences(Json.valueToTree(template), any -> true)
                 .forEach(source -> names.add(source.path(NAME).asText()));
         return names;
     }
@@ -48,10 +48,10 @@ public final class ConfigReferences {
         JsonNode tree = Json.valueToTree(template);
         Predicate<String> own = own(config.place(), app);
         Set<String> files = new TreeSet<>();
-        found(tree, own).forEach(source -> files.addAll(source.findValuesAsText("key")));
+        findReferences(tree, own).forEach(source -> files.addAll(source.findValuesAsText("key")));
         Set<String> volumes = new TreeSet<>();
         for (JsonNode volume : tree.path("spec").path("volumes")) {
-            if (!found(volume, own).isEmpty()) {
+            if (!findReferences(volume, own).isEmpty()) {
                 volumes.add(volume.path(NAME).asText());
             }
         }
@@ -69,22 +69,22 @@ public final class ConfigReferences {
      */
     static Optional<PodTemplateSpec> with(
             Configuration config, PodTemplateSpec template, String app, Problems problems) {
-        Problems mine = new Problems();
+        Problems newProblems = new Problems();
         ObjectNode tree = Json.valueToTree(template);
-        String image = PodImages.ownFirst(app, template).get(0).getImage();
-        config.place().mountPath().ifPresent(path -> new ConfigMount(path, app, image, mine)
+        String image = PodImages.mainContainerFirst(app, template).get(0).getImage();
+        config.place().mountPath().ifPresent(path -> new ConfigMount(path, app, image, newProblems)
                 .into(tree, config.place()));
-        List<ObjectNode> sources = found(tree, own(config.place(), app));
-        if (sources.isEmpty() && mine.none()) {
+        List<ObjectNode> sources = findReferences(tree, own(config.place(), app));
+        if (sources.isEmpty() && newProblems.isEmpty()) {
             String from = "config: 'from=" + config.from() + "; ";
-            mine.add("config: the pods of " + app + " would not read " + config.from()
+            newProblems.add("config: the pods of " + app + " would not read " + config.from()
                     + ", since their template does not name the ConfigMap " + Configuration.plainName(app)
                     + ". Say where its files belong, " + from + "mountPath=/etc/" + app
                     + "', or which ConfigMap they replace, " + from + "replaces=NAME'");
         }
-        sources.forEach(source -> keys(source, config, mine));
-        mine.found().forEach(problems::add);
-        if (!mine.none()) {
+        sources.forEach(source -> checkRequiredKeys(source, config, newProblems));
+        newProblems.found().forEach(problems::add);
+        if (!newProblems.isEmpty()) {
             return Optional.empty();
         }
         sources.forEach(source -> source.put(NAME, config.name(app)));
@@ -95,7 +95,7 @@ public final class ConfigReferences {
      * Keeps the running configuration for a manifest that is released without one, by substituting it for the plain
      * name.
      */
-    static PodTemplateSpec keeping(PodTemplateSpec running, PodTemplateSpec wanted, String app) {
+    static PodTemplateSpec withRunningConfig(PodTemplateSpec running, PodTemplateSpec wanted, String app) {
         List<String> released = names(running).stream()
                 .filter(name -> Configuration.isReleased(app, name))
                 .toList();
@@ -103,7 +103,7 @@ public final class ConfigReferences {
             return wanted;
         }
         ObjectNode tree = Json.valueToTree(wanted);
-        List<ObjectNode> plain = found(tree, Configuration.plainName(app)::equals);
+        List<ObjectNode> plain = findReferences(tree, Configuration.plainName(app)::equals);
         plain.forEach(source -> source.put(NAME, released.get(0)));
         return plain.isEmpty() ? wanted : template(tree);
     }
@@ -115,7 +115,7 @@ public final class ConfigReferences {
     }
 
     /** Reports required files that the configuration lacks. */
-    private static void keys(ObjectNode source, Configuration config, Problems problems) {
+    private static void checkRequiredKeys(ObjectNode source, Configuration config, Problems problems) {
         if (source.path("optional").asBoolean()) {
             return;
         }
@@ -132,7 +132,7 @@ public final class ConfigReferences {
                         + " it out of the template"));
     }
 
-    private static List<ObjectNode> found(JsonNode tree, Predicate<String> wanted) {
+    private static List<ObjectNode> findReferences(JsonNode tree, Predicate<String> wanted) {
         List<ObjectNode> found = new ArrayList<>();
         tree.properties().forEach(field -> {
             boolean source = SOURCES.contains(field.getKey())
@@ -141,7 +141,7 @@ public final class ConfigReferences {
                 found.add((ObjectNode) field.getValue());
             }
         });
-        tree.forEach(each -> found.addAll(found(each, wanted)));
+        tree.forEach(each -> found.addAll(findReferences(each, wanted)));
         return found;
     }
 

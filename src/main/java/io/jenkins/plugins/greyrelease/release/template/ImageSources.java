@@ -37,7 +37,7 @@ import java.util.stream.Stream;
  */
 public final class ImageSources {
     /** The timeout for checking an image that ran before. It is short because a rollback is urgent. */
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration ROLLBACK_TIMEOUT = Duration.ofSeconds(10);
 
     private final Registries registries;
     private final Scheduler scheduler;
@@ -55,7 +55,7 @@ public final class ImageSources {
      * @param unproven warnings for images that could not be checked but ran before, which do not stop the release
      */
     public record Answer(List<String> lacks, List<String> unproven) {
-        static final Answer GOOD = new Answer(List.of(), List.of());
+        static final Answer OK = new Answer(List.of(), List.of());
 
         public Answer {
             lacks = List.copyOf(lacks);
@@ -71,7 +71,7 @@ public final class ImageSources {
         }
 
         /** Turns the warnings into problems, for an image that has not run before. */
-        private Answer held() {
+        private Answer strict() {
             return new Answer(joined(lacks, unproven), List.of());
         }
     }
@@ -89,7 +89,7 @@ public final class ImageSources {
         return configured(image)
                 .filter(written -> written.digest().isPresent())
                 .map(written -> of(cluster, written)
-                        .filter(own -> !own.isNowhere())
+                        .filter(own -> !own.hasInvalidUrl())
                         .map(own -> written.in(own.host()).toString())
                         .orElse(image))
                 .orElse(image);
@@ -101,10 +101,10 @@ public final class ImageSources {
                 .flatMap(image -> configured(image).stream())
                 .filter(written -> written.digest().isPresent())
                 .flatMap(written -> of(cluster, written).stream())
-                .filter(RegistrySpec::isNowhere)
+                .filter(RegistrySpec::hasInvalidUrl)
                 .findFirst()
                 .flatMap(own ->
-                        own.wrong().map(wrong -> "registry " + own.name() + " of its data centre " + wrong.words()));
+                        own.wrong().map(wrong -> "registry " + own.name() + " of its data centre " + wrong.describe()));
     }
 
     /**
@@ -132,18 +132,18 @@ public final class ImageSources {
      * Checks that the registries have the images that a cluster does not run yet. Never fails.
      *
      * @param wanted the new template with the cluster's references, see {@link #in}
-     * @param runs the current template
+     * @param running the current template
      * @param before images that have run in the cluster before
      */
-    public CompletableFuture<Answer> of(PodTemplateSpec wanted, PodTemplateSpec runs, Set<String> before) {
-        List<String> known = PodImages.of(runs);
-        CompletableFuture<Answer> all = CompletableFuture.completedFuture(Answer.GOOD);
+    public CompletableFuture<Answer> of(PodTemplateSpec wanted, PodTemplateSpec running, Set<String> before) {
+        List<String> known = PodImages.of(running);
+        CompletableFuture<Answer> all = CompletableFuture.completedFuture(Answer.OK);
         for (String image : PodImages.of(wanted)) {
-            Optional<ImageRef> asked = configured(image).filter(ref -> !known.contains(image));
-            if (asked.isPresent()) {
-                CompletableFuture<Answer> answer = answers.computeIfAbsent(asked.get(), this::ask);
+            Optional<ImageRef> toCheck = configured(image).filter(ref -> !known.contains(image));
+            if (toCheck.isPresent()) {
+                CompletableFuture<Answer> answer = answers.computeIfAbsent(toCheck.get(), this::query);
                 all = all.thenCombine(
-                        before.contains(image) ? soon(asked.get(), answer) : answer.thenApply(Answer::held),
+                        before.contains(image) ? withTimeout(toCheck.get(), answer) : answer.thenApply(Answer::strict),
                         Answer::and);
             }
         }
@@ -160,13 +160,14 @@ public final class ImageSources {
         return of(template, nothing, Set.of()).thenApply(Answer::lacks);
     }
 
-    private CompletableFuture<Answer> soon(ImageRef image, CompletableFuture<Answer> answer) {
-        CompletableFuture<Answer> soon = answer.thenApply(found -> found);
+    private CompletableFuture<Answer> withTimeout(ImageRef image, CompletableFuture<Answer> answer) {
+        CompletableFuture<Answer> timed = answer.thenApply(found -> found);
         Registries.Member member = registries.byHost(image.registry()).orElseThrow();
         Scheduler.Timer timer = scheduler.after(
-                PATIENCE,
-                () -> soon.complete(unknown(image, member, "no answer within " + PATIENCE.toSeconds() + " s")));
-        return soon.whenComplete((found, failure) -> timer.cancel())
+                ROLLBACK_TIMEOUT,
+                () -> timed.complete(
+                        unknown(image, member, "no answer within " + ROLLBACK_TIMEOUT.toSeconds() + " s")));
+        return timed.whenComplete((found, failure) -> timer.cancel())
                 .thenApply(found -> new Answer(
                         found.lacks(),
                         found.unproven().stream()
@@ -176,7 +177,7 @@ public final class ImageSources {
                                 .toList()));
     }
 
-    private CompletableFuture<Answer> ask(ImageRef image) {
+    private CompletableFuture<Answer> query(ImageRef image) {
         Registries.Member member = registries.byHost(image.registry()).orElseThrow();
         return member.registry()
                 .resolve(image.repository(), image.reference())
@@ -185,25 +186,25 @@ public final class ImageSources {
                         : unknown(image, member, HttpFailure.words(failure)));
     }
 
-    private static Answer unknown(ImageRef image, Registries.Member member, String why) {
+    private static Answer unknown(ImageRef image, Registries.Member member, String reason) {
         return new Answer(
                 List.of(),
-                List.of("whether " + words(member) + " has " + image.repository() + " " + image.reference()
-                        + " could not be found out: " + why));
+                List.of("whether " + describe(member) + " has " + image.repository() + " " + image.reference()
+                        + " could not be found out: " + reason));
     }
 
     private static Answer missing(ImageRef image, Registries.Member member, Optional<Descriptor> found) {
         if (found.isPresent()) {
-            return Answer.GOOD;
+            return Answer.OK;
         }
         return new Answer(
-                List.of(words(member) + " does not have " + image
+                List.of(describe(member) + " does not have " + image
                         + ", so no pod could start with it; bring it there (harborSync with to: '" + member.name()
                         + "')"),
                 List.of());
     }
 
-    private static String words(Registries.Member member) {
+    private static String describe(Registries.Member member) {
         String idc = member.spec().idc();
         return "registry " + member.name() + (idc.isEmpty() ? "" : " of data centre " + idc);
     }

@@ -41,7 +41,7 @@ public final class LastApplied {
     static Optional<ObjectNode> template(HasMetadata stable, Collection<WorkloadRevision> owned, Problems problems) {
         Optional<ObjectNode> released = newest(owned)
                 .flatMap(LastApplied::read)
-                .filter(note -> note.path(AFTER).asText().equals(mark(stable)))
+                .filter(note -> note.path(AFTER).asText().equals(annotationHash(stable)))
                 .map(note -> object(note.path(TEMPLATE)));
         String text = annotation(stable);
         if (released.isPresent() || text.isBlank()) {
@@ -57,7 +57,7 @@ public final class LastApplied {
     }
 
     /** Whether the Deployment has the annotation of {@code kubectl apply}; server-side apply does not write it. */
-    static boolean isNoted(HasMetadata stable) {
+    static boolean hasAnnotation(HasMetadata stable) {
         return !annotation(stable).isBlank();
     }
 
@@ -77,7 +77,8 @@ public final class LastApplied {
     public static Optional<String> note(String names, HasMetadata stable, Collection<WorkloadRevision> before) {
         return names.isEmpty()
                 ? newest(before)
-                : Optional.of("{\"" + AFTER + "\":\"" + mark(stable) + "\",\"" + TEMPLATE + "\":" + names + "}");
+                : Optional.of(
+                        "{\"" + AFTER + "\":\"" + annotationHash(stable) + "\",\"" + TEMPLATE + "\":" + names + "}");
     }
 
     private static Optional<String> newest(Collection<WorkloadRevision> sets) {
@@ -88,7 +89,7 @@ public final class LastApplied {
                 .flatMap(set -> Workloads.annotation(set.object(), ReleaseLabels.APPLIED));
     }
 
-    private static String mark(HasMetadata stable) {
+    private static String annotationHash(HasMetadata stable) {
         return Hashes.sha256(annotation(stable)).substring(0, 16);
     }
 

@@ -32,22 +32,23 @@ public final class NewImage {
         if (change.container().isPresent()) {
             return named(template, change.container().get(), change.image(), problems);
         }
-        return own(pod, change.image(), problems)
+        return targetContainer(pod, change.image(), problems)
                 .map(own -> with(template, change.image(), each -> sameImage(each.getImage(), own.getImage())));
     }
 
     /** Changes only one container, regardless of the others' images, as format 1 did. */
     public static Optional<PodTemplateSpec> inOne(PodTemplateSpec template, Change.Image change) {
-        Problems unsaid = new Problems();
+        Problems ignoredProblems = new Problems();
         return change.container()
-                .or(() -> own(template.getSpec(), change.image(), unsaid).map(Container::getName))
-                .flatMap(name -> named(template, name, change.image(), unsaid));
+                .or(() -> targetContainer(template.getSpec(), change.image(), ignoredProblems)
+                        .map(Container::getName))
+                .flatMap(name -> named(template, name, change.image(), ignoredProblems));
     }
 
     private static Optional<PodTemplateSpec> named(
             PodTemplateSpec template, String name, String image, Problems problems) {
         PodSpec pod = template.getSpec();
-        List<Container> inits = PodImages.inits(pod).toList();
+        List<Container> inits = PodImages.initContainers(pod).toList();
         if (Stream.concat(pod.getContainers().stream(), inits.stream())
                 .noneMatch(each -> each.getName().equals(name))) {
             problems.bad(
@@ -61,10 +62,10 @@ public final class NewImage {
     }
 
     /** Finds the container that the image is meant for. Others that run the same image change with it. */
-    private static Optional<Container> own(PodSpec pod, String image, Problems problems) {
+    private static Optional<Container> targetContainer(PodSpec pod, String image, Problems problems) {
         List<Container> containers = pod.getContainers();
         List<Container> same = sameRepository(containers, image);
-        List<Container> before = sameRepository(PodImages.inits(pod).toList(), image);
+        List<Container> before = sameRepository(PodImages.initContainers(pod).toList(), image);
         if (same.isEmpty() && !before.isEmpty()) {
             problems.add("container: " + image + " is of the repository of the init " + names(before)
                     + ", not of that of " + names(containers) + "; name the container");
@@ -131,7 +132,7 @@ public final class NewImage {
         return new PodTemplateSpecBuilder(template)
                 .editSpec()
                 .withContainers(with(template.getSpec().getContainers().stream(), image, changes))
-                .withInitContainers(with(PodImages.inits(template.getSpec()), image, changes))
+                .withInitContainers(with(PodImages.initContainers(template.getSpec()), image, changes))
                 .endSpec()
                 .build();
     }

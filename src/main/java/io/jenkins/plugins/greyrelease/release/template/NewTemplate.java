@@ -38,13 +38,16 @@ public final class NewTemplate {
     /** Finds the template of the rollback target that was chosen for all clusters. */
     private static Optional<PodTemplateSpec> earlier(
             Change.Earlier change, HasMetadata stable, List<WorkloadRevision> owned, Problems problems) {
-        RevisionHistory past = RevisionHistory.of("", stable, owned);
-        Optional<PodTemplateSpec> found =
-                change.version().isPresent() ? past.template(change.version().get()) : ownEarlier(change, past);
+        RevisionHistory history = RevisionHistory.of("", stable, owned);
+        Optional<PodTemplateSpec> found = change.version().isPresent()
+                ? history.template(change.version().get())
+                : previousInCluster(change, history);
         if (found.isEmpty()) {
-            String wanted =
-                    change.version().map(RollbackTarget::words).or(change::to).orElse("the version before");
-            String known = past.words();
+            String wanted = change.version()
+                    .map(RollbackTarget::describe)
+                    .or(change::to)
+                    .orElse("the version before");
+            String known = history.describe();
             problems.bad(
                     "to",
                     wanted,
@@ -57,8 +60,8 @@ public final class NewTemplate {
     }
 
     /** Finds the newest other revision in this cluster, which is how format 1 defines a rollback. */
-    private static Optional<PodTemplateSpec> ownEarlier(Change.Earlier change, RevisionHistory past) {
-        return past.before().stream()
+    private static Optional<PodTemplateSpec> previousInCluster(Change.Earlier change, RevisionHistory history) {
+        return history.before().stream()
                 .filter(each -> change.to()
                         .filter(to -> !NamedVersion.isNamed(each, to))
                         .isEmpty())

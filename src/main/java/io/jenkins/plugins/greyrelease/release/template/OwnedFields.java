@@ -27,8 +27,8 @@ final class OwnedFields {
         ObjectNode others = Json.createObjectNode();
         for (ManagedFieldsEntry entry : managed) {
             JsonNode spec = Json.valueToTree(entry.getFieldsV1()).path("f:spec");
-            boolean made = "Apply".equals(entry.getOperation()) && spec.has("f:selector");
-            add(made ? applied : others, spec.path("f:template"));
+            boolean isApplier = "Apply".equals(entry.getOperation()) && spec.has("f:selector");
+            add(isApplier ? applied : others, spec.path("f:template"));
         }
         remove(applied, others);
     }
@@ -55,32 +55,32 @@ final class OwnedFields {
      * @param before the last-applied template, which receives the field names
      * @param file the manifest's template. Where it omits an object or list, it receives an empty one, so that the
      *     fields of other managers are kept
-     * @param now the live template
+     * @param live the live template
      */
-    void addTo(ObjectNode before, ObjectNode file, JsonNode now) {
-        addTo(applied, before, file, now);
+    void addTo(ObjectNode before, ObjectNode file, JsonNode live) {
+        addTo(applied, before, file, live);
     }
 
-    private static void addTo(JsonNode fields, ObjectNode before, ObjectNode file, JsonNode now) {
+    private static void addTo(JsonNode fields, ObjectNode before, ObjectNode file, JsonNode live) {
         fields.properties().forEach(field -> {
             String name = field.getKey().replaceFirst("^" + FIELD, "");
-            JsonNode there = now.path(name);
-            if (!field.getKey().startsWith(FIELD) || there.isMissingNode() || before.has(name) && !file.has(name)) {
+            JsonNode liveValue = live.path(name);
+            if (!field.getKey().startsWith(FIELD) || liveValue.isMissingNode() || before.has(name) && !file.has(name)) {
                 return;
             }
             if (field.getValue().isEmpty()) {
                 if (!before.has(name)) {
                     before.putObject(name);
                 }
-            } else if (there.isObject()) {
-                addTo(field.getValue(), inner(before, name), inner(file, name), there);
+            } else if (liveValue.isObject()) {
+                addTo(field.getValue(), inner(before, name), inner(file, name), liveValue);
             } else if (ApplyMerge.merges(name)) {
-                items(name, field.getValue(), before, file, there);
+                items(name, field.getValue(), before, file, liveValue);
             }
         });
     }
 
-    private static void items(String name, JsonNode fields, ObjectNode before, ObjectNode file, JsonNode now) {
+    private static void items(String name, JsonNode fields, ObjectNode before, ObjectNode file, JsonNode live) {
         ArrayNode known = before.withArrayProperty(name);
         ArrayNode wanted = file.withArrayProperty(name);
         fields.properties().forEach(field -> {
@@ -88,15 +88,15 @@ final class OwnedFields {
                 return;
             }
             ObjectNode key = key(field.getKey().substring(ITEM.length()));
-            JsonNode there = ApplyMerge.find(name, now, key).orElse(MissingNode.getInstance());
-            JsonNode stays = ApplyMerge.find(name, wanted, key).orElse(MissingNode.getInstance());
-            if (stays.isObject() || field.getValue().has(ITSELF)) {
+            JsonNode liveValue = ApplyMerge.find(name, live, key).orElse(MissingNode.getInstance());
+            JsonNode kept = ApplyMerge.find(name, wanted, key).orElse(MissingNode.getInstance());
+            if (kept.isObject() || field.getValue().has(ITSELF)) {
                 JsonNode old = ApplyMerge.find(name, known, key).orElseGet(() -> {
                     known.add(key);
                     return key;
                 });
-                if (stays.isObject() && there.isObject()) {
-                    addTo(field.getValue(), (ObjectNode) old, (ObjectNode) stays, there);
+                if (kept.isObject() && liveValue.isObject()) {
+                    addTo(field.getValue(), (ObjectNode) old, (ObjectNode) kept, liveValue);
                 }
             }
         });

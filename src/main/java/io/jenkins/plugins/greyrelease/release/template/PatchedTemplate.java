@@ -48,28 +48,28 @@ final class PatchedTemplate {
                     + " advice was computed, and the advice would overwrite that change. Run capacityAdvice again");
             return Optional.empty();
         }
-        Problems mine = new Problems();
-        SpreadPatch.conflict(patch, before.getSpec()).ifPresent(why -> mine.add("patch: " + why));
+        Problems patchProblems = new Problems();
+        SpreadPatch.conflict(patch, before.getSpec()).ifPresent(reason -> patchProblems.add("patch: " + reason));
         after.getSpec().getContainers().stream()
                 .filter(container -> container.getImage() == null)
-                .forEach(container -> mine.add("patch: names the container " + container.getName()
+                .forEach(container -> patchProblems.add("patch: names the container " + container.getName()
                         + ", which the pods do not have (they have " + names(before) + "); correct the name, or give a"
                         + " new container an image"));
-        Set<String> own = new TreeSet<>(patch.keys());
-        own.removeIf(key -> !key.startsWith(ReleaseLabels.MANAGER + "/"));
-        if (!own.isEmpty()) {
-            mine.add("patch: changes " + String.join(", ", own) + ", in which releases keep their state; take that"
-                    + " out");
+        Set<String> reservedKeys = new TreeSet<>(patch.keys());
+        reservedKeys.removeIf(key -> !key.startsWith(ReleaseLabels.MANAGER + "/"));
+        if (!reservedKeys.isEmpty()) {
+            patchProblems.add("patch: changes " + String.join(", ", reservedKeys)
+                    + ", in which releases keep their state; take that" + " out");
         }
         Set<String> selected = selected(WorkloadFields.selector(stable));
         selected.removeIf(
                 label -> Objects.equals(labels(before).get(label), labels(after).get(label)));
         if (!selected.isEmpty()) {
-            mine.add("patch: changes the label " + String.join(", ", selected) + " of the pods, by which the"
+            patchProblems.add("patch: changes the label " + String.join(", ", selected) + " of the pods, by which the"
                     + " Deployment finds them; its selector can never change, so take that out");
         }
-        mine.found().forEach(problems::add);
-        return mine.none() ? Optional.of(after) : Optional.empty();
+        patchProblems.found().forEach(problems::add);
+        return patchProblems.isEmpty() ? Optional.of(after) : Optional.empty();
     }
 
     private static String names(PodTemplateSpec template) {

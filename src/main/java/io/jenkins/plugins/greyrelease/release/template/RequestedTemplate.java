@@ -44,37 +44,37 @@ public final class RequestedTemplate {
                             stable.getMetadata().getNamespace(),
                             stable.getMetadata().getName())
                     .thenApply(owners -> applied(manifest, stable, owned, owners, problems))
-                    .thenApply(template -> configured(template, change, stable, problems));
+                    .thenApply(template -> withConfig(template, change, stable, problems));
         }
         return CompletableFuture.completedFuture(
-                configured(plain(change, stable, owned, problems), change, stable, problems));
+                withConfig(withoutManifest(change, stable, owned, problems), change, stable, problems));
     }
 
     /**
      * Whether the change specifies the version that the release in progress is replacing, based only on the Deployment.
      */
     public static boolean isOrigin(Change change, HasMetadata stable) {
-        Problems unsaid = new Problems();
+        Problems ignoredProblems = new Problems();
         Optional<PodTemplateSpec> wanted = change.code().orElse(null) instanceof Change.Manifest manifest
-                ? applied(manifest, stable, List.of(), List.of(), unsaid)
-                : plain(change, stable, List.of(), unsaid);
-        return configured(wanted, change, stable, unsaid)
-                .filter(template -> TemplateHash.is(Workloads.label(stable, ReleaseLabels.ORIGIN), template))
+                ? applied(manifest, stable, List.of(), List.of(), ignoredProblems)
+                : withoutManifest(change, stable, List.of(), ignoredProblems);
+        return withConfig(wanted, change, stable, ignoredProblems)
+                .filter(template -> TemplateHash.matches(Workloads.label(stable, ReleaseLabels.ORIGIN), template))
                 .isPresent();
     }
 
     /** Handles a change without a manifest: applies the patch and the new image to the live template. */
-    private static Optional<PodTemplateSpec> plain(
+    private static Optional<PodTemplateSpec> withoutManifest(
             Change change, HasMetadata stable, List<WorkloadRevision> owned, Problems problems) {
         if (change.patch().isPresent()) {
             return PatchedTemplate.of(change.patch().get(), stable, problems)
-                    .flatMap(
-                            template -> imaged(change, WorkloadFields.withTemplate(stable, template), owned, problems));
+                    .flatMap(template ->
+                            withImage(change, WorkloadFields.withTemplate(stable, template), owned, problems));
         }
-        return imaged(change, stable, owned, problems);
+        return withImage(change, stable, owned, problems);
     }
 
-    private static Optional<PodTemplateSpec> imaged(
+    private static Optional<PodTemplateSpec> withImage(
             Change change, HasMetadata stable, List<WorkloadRevision> owned, Problems problems) {
         return change.code().isEmpty()
                 ? Optional.of(WorkloadFields.template(stable))
@@ -84,7 +84,7 @@ public final class RequestedTemplate {
     /**
      * Points the template to the new configuration if the change has one, and otherwise to the current configuration.
      */
-    private static Optional<PodTemplateSpec> configured(
+    private static Optional<PodTemplateSpec> withConfig(
             Optional<PodTemplateSpec> template, Change change, HasMetadata stable, Problems problems) {
         String app = stable.getMetadata().getName();
         if (change.config().isPresent()) {
@@ -92,7 +92,7 @@ public final class RequestedTemplate {
                     each -> ConfigReferences.with(change.config().get(), each, app, problems));
         }
         return change instanceof Change.Manifest
-                ? template.map(each -> ConfigReferences.keeping(WorkloadFields.template(stable), each, app))
+                ? template.map(each -> ConfigReferences.withRunningConfig(WorkloadFields.template(stable), each, app))
                 : template;
     }
 
@@ -103,12 +103,12 @@ public final class RequestedTemplate {
             List<ManagedFieldsEntry> owners,
             Problems problems) {
         ObjectNode file = Json.valueToTree(manifest.template());
-        JsonNode now = Json.valueToTree(WorkloadFields.template(stable));
+        JsonNode live = Json.valueToTree(WorkloadFields.template(stable));
         return LastApplied.template(stable, owned, problems).map(before -> {
-            if (!LastApplied.isNoted(stable)) {
-                new OwnedFields(owners).addTo(before, file, now);
+            if (!LastApplied.hasAnnotation(stable)) {
+                new OwnedFields(owners).addTo(before, file, live);
             }
-            return template(ApplyMerge.of(before, file, now));
+            return template(ApplyMerge.of(before, file, live));
         });
     }
 

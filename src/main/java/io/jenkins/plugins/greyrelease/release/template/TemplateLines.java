@@ -20,22 +20,23 @@ import java.util.regex.Pattern;
  * secrets are redacted. Pure.
  */
 public final class TemplateLines {
-    private static final Pattern TEXTS = Pattern.compile(".*\\.(env|args|command|annotations|httpHeaders)\\b.*");
+    private static final Pattern FREE_FORM_FIELDS =
+            Pattern.compile(".*\\.(env|args|command|annotations|httpHeaders)\\b.*");
     private static final String VALUE = "value";
 
     private TemplateLines() {}
 
     /** Returns the old and the new line of each changed field, where they exist. */
     public static List<String> of(PodTemplateSpec before, PodTemplateSpec after) {
-        SortedMap<String, String> old = lines(before);
-        SortedMap<String, String> fresh = lines(after);
-        TreeSet<String> paths = new TreeSet<>(old.keySet());
-        paths.addAll(fresh.keySet());
+        SortedMap<String, String> oldLines = lines(before);
+        SortedMap<String, String> newLines = lines(after);
+        TreeSet<String> paths = new TreeSet<>(oldLines.keySet());
+        paths.addAll(newLines.keySet());
         List<String> lines = new ArrayList<>();
         for (String path : paths) {
-            if (!Objects.equals(old.get(path), fresh.get(path))) {
-                add("- ", path, old.get(path), lines);
-                add("+ ", path, fresh.get(path), lines);
+            if (!Objects.equals(oldLines.get(path), newLines.get(path))) {
+                add("- ", path, oldLines.get(path), lines);
+                add("+ ", path, newLines.get(path), lines);
             }
         }
         return lines;
@@ -44,8 +45,8 @@ public final class TemplateLines {
     private static void add(String sign, String path, String value, List<String> lines) {
         if (value != null) {
             String line = path + (value.isEmpty() ? "" : ": " + value);
-            boolean hidden = TEXTS.matcher(path).matches()
-                    && !ConfigDiff.shown(line).get(0).equals(line);
+            boolean hidden = FREE_FORM_FIELDS.matcher(path).matches()
+                    && !ConfigDiff.masked(line).get(0).equals(line);
             lines.add(sign + (hidden ? path + ": " + Redaction.HIDDEN : line));
         }
     }
@@ -64,7 +65,7 @@ public final class TemplateLines {
             boolean keyed = ApplyMerge.hasKeys(name, node);
             for (int i = 0; i < node.size(); i++) {
                 JsonNode item = node.get(i);
-                String inside = path + (keyed ? named(ApplyMerge.key(name, item)) : "." + i);
+                String inside = path + (keyed ? pathSegment(ApplyMerge.key(name, item)) : "." + i);
                 item(inside, keyed ? name : "", item, lines);
             }
         } else if (node.isObject() && !node.isEmpty()) {
@@ -78,7 +79,7 @@ public final class TemplateLines {
     /**
      * Formats a key as {@code .cart}, or as {@code [topology.kubernetes.io/zone]} if dot notation would be ambiguous.
      */
-    private static String named(String key) {
+    private static String pathSegment(String key) {
         return key.matches("[^./]+") ? "." + key : "[" + key + "]";
     }
 

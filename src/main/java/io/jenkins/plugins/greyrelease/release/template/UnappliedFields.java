@@ -27,7 +27,8 @@ public record UnappliedFields(List<String> differences, List<String> commands) {
     public static final UnappliedFields NOTHING = new UnappliedFields(List.of(), List.of());
 
     /** Annotations that controllers and kubectl write; files that were exported from a cluster contain them. */
-    private static final Set<String> NOBODYS = Set.of(LastApplied.ANNOTATION, "deployment.kubernetes.io/revision");
+    private static final Set<String> GENERATED_ANNOTATIONS =
+            Set.of(LastApplied.ANNOTATION, "deployment.kubernetes.io/revision");
 
     public UnappliedFields {
         differences = List.copyOf(differences);
@@ -45,11 +46,11 @@ public record UnappliedFields(List<String> differences, List<String> commands) {
             return NOTHING;
         }
         ObjectNode file = Json.valueToTree(ObjectShape.get(manifest.workload(), "spec"));
-        ObjectNode now = Json.valueToTree(ObjectShape.get(stable, "spec"));
-        now.put("replicas", pods);
+        ObjectNode live = Json.valueToTree(ObjectShape.get(stable, "spec"));
+        live.put("replicas", pods);
         List<String> differences = new ArrayList<>();
         JsonNode selector = file.path("selector");
-        if (!selector.isMissingNode() && !selector.equals(now.path("selector"))) {
+        if (!selector.isMissingNode() && !selector.equals(live.path("selector"))) {
             differences.add("selector, which nobody can change, so that kubectl apply refuses the manifest");
         }
         file.remove(List.of("template", "selector"));
@@ -61,10 +62,10 @@ public record UnappliedFields(List<String> differences, List<String> commands) {
             file.remove("paused");
         }
         ObjectNode patch = Json.createObjectNode();
-        ObjectNode spec = differing("", file, now, differences);
+        ObjectNode spec = differing("", file, live, differences);
         if (spec.path("strategy").has("type")) {
             // Remove the settings of the previous strategy type.
-            now.path("strategy").fieldNames().forEachRemaining(name -> {
+            live.path("strategy").fieldNames().forEachRemaining(name -> {
                 if (!file.path("strategy").has(name)) {
                     spec.withObjectProperty("strategy").putNull(name);
                 }
@@ -72,8 +73,8 @@ public record UnappliedFields(List<String> differences, List<String> commands) {
         }
         ObjectNode labels = differing(
                 "label ",
-                Json.valueToTree(texts(manifest.workload().getMetadata().getLabels())),
-                Json.valueToTree(texts(stable.getMetadata().getLabels())),
+                Json.valueToTree(sortedCopy(manifest.workload().getMetadata().getLabels())),
+                Json.valueToTree(sortedCopy(stable.getMetadata().getLabels())),
                 differences);
         if (!spec.isEmpty()) {
             patch.set("spec", spec);
@@ -98,21 +99,21 @@ public record UnappliedFields(List<String> differences, List<String> commands) {
     }
 
     /** Returns a merge patch with the manifest fields that differ from the live object. */
-    private static ObjectNode differing(String path, JsonNode file, JsonNode now, List<String> differences) {
+    private static ObjectNode differing(String path, JsonNode file, JsonNode live, List<String> differences) {
         ObjectNode patch = Json.createObjectNode();
         file.properties().forEach(field -> {
             JsonNode wanted = field.getValue();
-            JsonNode there = now.path(field.getKey());
+            JsonNode liveValue = live.path(field.getKey());
             String name = path + field.getKey();
             if (wanted.isObject()) {
-                ObjectNode inner = differing(name + ".", wanted, there, differences);
+                ObjectNode inner = differing(name + ".", wanted, liveValue, differences);
                 if (!inner.isEmpty()) {
                     patch.set(field.getKey(), inner);
                 }
-            } else if (!wanted.equals(there) && !(there.isMissingNode() && isDefault(wanted))) {
+            } else if (!wanted.equals(liveValue) && !(liveValue.isMissingNode() && isDefault(wanted))) {
                 patch.set(field.getKey(), wanted);
-                differences.add(
-                        name + " " + wanted.asText() + (there.isMissingNode() ? "" : " instead of " + there.asText()));
+                differences.add(name + " " + wanted.asText()
+                        + (liveValue.isMissingNode() ? "" : " instead of " + liveValue.asText()));
             }
         });
         return patch;
@@ -123,17 +124,17 @@ public record UnappliedFields(List<String> differences, List<String> commands) {
         return value.isNull() || value.asText().isEmpty() || !value.asBoolean(true);
     }
 
-    private static List<String> annotations(HasMetadata file, HasMetadata now) {
-        Map<String, String> there = texts(now.getMetadata().getAnnotations());
-        return texts(file.getMetadata().getAnnotations()).entrySet().stream()
-                .filter(each ->
-                        !NOBODYS.contains(each.getKey()) && !each.getValue().equals(there.get(each.getKey())))
+    private static List<String> annotations(HasMetadata file, HasMetadata live) {
+        Map<String, String> liveValue = sortedCopy(live.getMetadata().getAnnotations());
+        return sortedCopy(file.getMetadata().getAnnotations()).entrySet().stream()
+                .filter(each -> !GENERATED_ANNOTATIONS.contains(each.getKey())
+                        && !each.getValue().equals(liveValue.get(each.getKey())))
                 .map(Map.Entry::getKey)
                 .toList();
     }
 
-    private static Map<String, String> texts(Map<String, String> some) {
-        return some == null ? new TreeMap<>() : new TreeMap<>(some);
+    private static Map<String, String> sortedCopy(Map<String, String> map) {
+        return map == null ? new TreeMap<>() : new TreeMap<>(map);
     }
 
     /**

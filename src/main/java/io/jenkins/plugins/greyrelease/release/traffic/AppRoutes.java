@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 public record AppRoutes(
         TrafficObjects objects,
         AppServices services,
-        Map<String, List<String>> heard,
+        Map<String, List<String>> reportedEpochs,
         Duration since,
         Duration copiedAt) {
     /** The value for a release that does not change routes. */
@@ -35,17 +35,17 @@ public record AppRoutes(
             of(TrafficObjects.NONE, new AppServices("", List.of(), Map.of(), Map.of()), Map.of());
 
     public AppRoutes {
-        heard = Map.copyOf(heard);
+        reportedEpochs = Map.copyOf(reportedEpochs);
     }
 
     /** Creates an instance with both change times set to zero. */
-    public static AppRoutes of(TrafficObjects objects, AppServices services, Map<String, List<String>> heard) {
-        return new AppRoutes(objects, services, heard, Duration.ZERO, Duration.ZERO);
+    public static AppRoutes of(TrafficObjects objects, AppServices services, Map<String, List<String>> reportedEpochs) {
+        return new AppRoutes(objects, services, reportedEpochs, Duration.ZERO, Duration.ZERO);
     }
 
     /** Returns a copy with the given change times. */
     public AppRoutes changedAt(Duration routed, Duration copied) {
-        return new AppRoutes(objects, services, heard, routed, copied);
+        return new AppRoutes(objects, services, reportedEpochs, routed, copied);
     }
 
     /** Maps each Service or subset that selects the app's pods to the other workloads that it also selects. */
@@ -85,7 +85,7 @@ public record AppRoutes(
     /** The user's policies for a Service, oldest first, which is their order of precedence. */
     public List<Policy> policies(Service own) {
         return objects.policies().stream()
-                .filter(policy -> !VersionServices.isAnyReleases(policy.object()) && policy.appliesTo(own))
+                .filter(policy -> !VersionServices.isGenerated(policy.object()) && policy.appliesTo(own))
                 .sorted(Comparator.comparing(Policy::object, Route.OLDEST_FIRST))
                 .toList();
     }
@@ -93,7 +93,7 @@ public record AppRoutes(
     /** The policy copies that this release created. */
     public List<Policy> copies() {
         return objects.policies().stream()
-                .filter(policy -> VersionServices.isReleases(policy.object(), services.release()))
+                .filter(policy -> VersionServices.isGeneratedBy(policy.object(), services.release()))
                 .toList();
     }
 

@@ -29,7 +29,7 @@ public record AppServices(
      */
     public List<Service> own() {
         return candidates.stream()
-                .filter(service -> !VersionServices.isAnyReleases(service))
+                .filter(service -> !VersionServices.isGenerated(service))
                 .filter(service -> ServicePins.hash(service).isEmpty() || isPinned(service))
                 .filter(service -> matchesPods(ServicePins.selector(service)))
                 .toList();
@@ -42,7 +42,7 @@ public record AppServices(
     /** The Services that this release generated. */
     public List<Service> generated() {
         return candidates.stream()
-                .filter(service -> VersionServices.isReleases(service, release))
+                .filter(service -> VersionServices.isGeneratedBy(service, release))
                 .toList();
     }
 

@@ -58,12 +58,12 @@ record GatewayForm() implements RouteForm {
                 .toList();
     }
 
-    private static HeaderMatch condition(JsonNode written, boolean isQuery) {
+    private static HeaderMatch condition(JsonNode node, boolean isQuery) {
         return new HeaderMatch(
                 isQuery,
-                written.path("name").asText(),
-                written.path("value").asText(),
-                !written.path("type").asText("Exact").equals("Exact"));
+                node.path("name").asText(),
+                node.path("value").asText(),
+                !node.path("type").asText("Exact").equals("Exact"));
     }
 
     @Override
@@ -82,12 +82,12 @@ record GatewayForm() implements RouteForm {
     /** Omits the percentage when mirroring all requests, because not every Gateway supports that field. */
     @Override
     public void mirror(ObjectNode rule, ObjectNode ref, int percent) {
-        ObjectNode copies =
+        ObjectNode mirror =
                 rule.withArray(FILTERS).addObject().put("type", MIRROR).putObject("requestMirror");
-        ObjectNode service = copies.putObject("backendRef").setAll(ref);
+        ObjectNode service = mirror.putObject("backendRef").setAll(ref);
         service.remove(List.of("weight", FILTERS));
         if (percent < 100) {
-            copies.put("percent", percent);
+            mirror.put("percent", percent);
         }
     }
 
@@ -101,11 +101,11 @@ record GatewayForm() implements RouteForm {
     }
 
     @Override
-    public void demand(ObjectNode match, HeaderMatch asked) {
-        match.withArray(HeaderMatch.field(asked.isQuery()))
+    public void addCondition(ObjectNode match, HeaderMatch condition) {
+        match.withArray(HeaderMatch.field(condition.isQuery()))
                 .addObject()
-                .put("type", asked.isPattern() ? "RegularExpression" : "Exact")
-                .put("name", asked.name())
-                .put("value", asked.value());
+                .put("type", condition.isPattern() ? "RegularExpression" : "Exact")
+                .put("name", condition.name())
+                .put("value", condition.value());
     }
 }

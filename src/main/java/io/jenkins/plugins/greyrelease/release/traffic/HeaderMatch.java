@@ -19,10 +19,10 @@ record HeaderMatch(boolean isQuery, String name, String value, boolean isPattern
      * Matches a header or cookie against a regular expression.
      *
      * @param in {@code header} or {@code cookie}
-     * @param form a regular expression without anchors
+     * @param regex a regular expression without anchors
      */
-    static HeaderMatch pattern(String in, String name, String form) {
-        return in.equals("cookie") ? cookie(name, form) : new HeaderMatch(false, name, "^" + form + "$", true);
+    static HeaderMatch pattern(String in, String name, String regex) {
+        return in.equals("cookie") ? cookie(name, regex) : new HeaderMatch(false, name, "^" + regex + "$", true);
     }
 
     /** The field of a match that holds such conditions, in the Gateway API and in Istio. */
@@ -46,9 +46,9 @@ record HeaderMatch(boolean isQuery, String name, String value, boolean isPattern
     }
 
     /** All cookies share one header, so the pattern for a value must not match past the next semicolon. */
-    private static HeaderMatch cookie(String name, String form) {
-        String own = form.replace(".*", "[^;]*").replace(".+", "[^;]+");
-        return new HeaderMatch(false, "Cookie", "^(.*; *)?" + quoted(name) + "=" + own + "(;.*)?$", true);
+    private static HeaderMatch cookie(String name, String regex) {
+        String valueRegex = regex.replace(".*", "[^;]*").replace(".+", "[^;]+");
+        return new HeaderMatch(false, "Cookie", "^(.*; *)?" + quoted(name) + "=" + valueRegex + "(;.*)?$", true);
     }
 
     /** Gateways use different regex dialects, but all of them accept a backslash before a metacharacter. */

@@ -47,9 +47,9 @@ record IstioForm() implements RouteForm {
     /** The name of the Service that a host refers to, or empty if the host is not in the given namespace. */
     static Optional<String> service(String host, String namespace) {
         Matcher parts = HOST.matcher(host);
-        boolean here = parts.matches()
+        boolean isInNamespace = parts.matches()
                 && (parts.group("namespace") == null || parts.group("namespace").equals(namespace));
-        return here ? Optional.of(parts.group("service")) : Optional.empty();
+        return isInNamespace ? Optional.of(parts.group("service")) : Optional.empty();
     }
 
     /** Replaces the Service name in a host and keeps the suffix. */
@@ -103,9 +103,9 @@ record IstioForm() implements RouteForm {
 
     @Override
     public void mirror(ObjectNode rule, ObjectNode ref, int percent) {
-        ObjectNode copies = rule.withArray(MIRRORS).addObject();
-        copies.set("destination", ref.get("destination"));
-        copies.putObject("percentage").put("value", percent);
+        ObjectNode mirror = rule.withArray(MIRRORS).addObject();
+        mirror.set("destination", ref.get("destination"));
+        mirror.putObject("percentage").put("value", percent);
     }
 
     @Override
@@ -115,9 +115,12 @@ record IstioForm() implements RouteForm {
 
     /** Istio requires header names in lower case. */
     @Override
-    public void demand(ObjectNode match, HeaderMatch asked) {
-        match.withObject("/" + HeaderMatch.field(asked.isQuery()))
-                .putObject(asked.isQuery() ? asked.name() : asked.name().toLowerCase(Locale.ROOT))
-                .put(asked.isPattern() ? "regex" : "exact", asked.value());
+    public void addCondition(ObjectNode match, HeaderMatch condition) {
+        match.withObject("/" + HeaderMatch.field(condition.isQuery()))
+                .putObject(
+                        condition.isQuery()
+                                ? condition.name()
+                                : condition.name().toLowerCase(Locale.ROOT))
+                .put(condition.isPattern() ? "regex" : "exact", condition.value());
     }
 }

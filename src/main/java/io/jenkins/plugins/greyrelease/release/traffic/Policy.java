@@ -183,8 +183,10 @@ public record Policy(PolicyKind type, Kind<GenericKubernetesResource> kind, Gene
     }
 
     /** Returns this object with the desired policy's spec, or empty if the specs are already equal. */
-    public Optional<GenericKubernetesResource> updated(Policy wanted) {
-        return spec().equals(wanted.spec()) ? Optional.empty() : Optional.of(JsonTrees.withSpec(object, wanted.spec()));
+    public Optional<GenericKubernetesResource> updated(Policy desired) {
+        return spec().equals(desired.spec())
+                ? Optional.empty()
+                : Optional.of(JsonTrees.withSpec(object, desired.spec()));
     }
 
     /** Whether both are the same object in the cluster. */

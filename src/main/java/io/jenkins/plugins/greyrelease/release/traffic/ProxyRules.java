@@ -58,18 +58,18 @@ public final class ProxyRules implements TrafficBackend<ConfigMap> {
         try {
             return new Rules(object, names, RulesText.read(text), Optional.empty());
         } catch (IOException e) {
-            return new Rules(object, names, new RulesText(text, List.of()), Optional.of(words(e)));
+            return new Rules(object, names, new RulesText(text, List.of()), Optional.of(describe(e)));
         }
     }
 
-    private static String words(IOException e) {
+    private static String describe(IOException e) {
         return e instanceof JsonProcessingException json && json.getLocation() != null
                 ? json.getOriginalMessage() + " (line " + json.getLocation().getLineNr() + ")"
                 : e.getMessage();
     }
 
     /** @param wrong the parse error, if the text is invalid */
-    private record Rules(ConfigMap object, VersionNames names, RulesText text, Optional<String> wrong)
+    private record Rules(ConfigMap object, VersionNames names, RulesText text, Optional<String> parseError)
             implements TrafficRoute<ConfigMap> {
         @Override
         public Kind<ConfigMap> kind() {
@@ -83,11 +83,11 @@ public final class ProxyRules implements TrafficBackend<ConfigMap> {
 
         @Override
         public boolean leadsToApp() {
-            return wrong.isPresent() || text.apps().stream().anyMatch(this::leadsToApp);
+            return parseError.isPresent() || text.apps().stream().anyMatch(this::leadsToApp);
         }
 
         private boolean leadsToApp(RulesText.App app) {
-            return endpoints(app).stream().anyMatch(each -> own(each).isPresent());
+            return endpoints(app).stream().anyMatch(each -> appService(each).isPresent());
         }
 
         private static List<String> endpoints(RulesText.App app) {
@@ -97,7 +97,7 @@ public final class ProxyRules implements TrafficBackend<ConfigMap> {
         }
 
         /** Parses an endpoint. Returns empty unless it is a Service of the app. */
-        private Optional<ServiceAddress> own(String endpoint) {
+        private Optional<ServiceAddress> appService(String endpoint) {
             return ServiceAddress.read(endpoint, object.getMetadata().getNamespace())
                     .filter(each -> names.services().contains(each.service()));
         }
@@ -126,7 +126,7 @@ public final class ProxyRules implements TrafficBackend<ConfigMap> {
             for (int i = 0; i < text.apps().size(); i++) {
                 RulesText.App app = changed.apps().get(i);
                 if (leadsToApp(app)) {
-                    changed = again(changed.with(app, release(app, division)));
+                    changed = reparse(changed.with(app, release(app, division)));
                 }
             }
             return with(changed);
@@ -138,13 +138,13 @@ public final class ProxyRules implements TrafficBackend<ConfigMap> {
             for (int i = 0; i < text.apps().size(); i++) {
                 RulesText.App app = changed.apps().get(i);
                 if (isDivided(app)) {
-                    changed = again(changed.without(app));
+                    changed = reparse(changed.without(app));
                 }
             }
             return with(changed);
         }
 
-        private static RulesText again(String text) {
+        private static RulesText reparse(String text) {
             try {
                 return RulesText.read(text);
             } catch (IOException e) {
@@ -165,7 +165,7 @@ public final class ProxyRules implements TrafficBackend<ConfigMap> {
             for (Track track : Track.values()) {
                 ArrayNode addresses = release.putArray(track.word());
                 for (String endpoint : endpoints(app)) {
-                    own(endpoint)
+                    appService(endpoint)
                             .map(each ->
                                     each.of(names.of(each.service(), track)).toString())
                             .ifPresent(addresses::add);
@@ -202,13 +202,13 @@ public final class ProxyRules implements TrafficBackend<ConfigMap> {
 
         @Override
         public Optional<String> unreadable() {
-            return wrong.map(why -> name() + " has no rules that can be read in " + KEY + ": " + why);
+            return parseError.map(reason -> name() + " has no rules that can be read in " + KEY + ": " + reason);
         }
 
         @Override
         public List<String> problems(Division division) {
             List<String> problems = new ArrayList<>();
-            unreadable().ifPresent(why -> problems.add(why + "; docs/traffic.md shows how they are written"));
+            unreadable().ifPresent(reason -> problems.add(reason + "; docs/traffic.md shows how they are written"));
             FollowedWithin.problem(object, name()).ifPresent(problems::add);
             if (division.mirror() > 0) {
                 problems.add(name() + " cannot copy requests to the new version: leave 'mirror' out");
@@ -217,7 +217,7 @@ public final class ProxyRules implements TrafficBackend<ConfigMap> {
                 if (!leadsToApp(app)) {
                     continue;
                 }
-                if (endpoints(app).stream().anyMatch(each -> own(each).isEmpty())) {
+                if (endpoints(app).stream().anyMatch(each -> appService(each).isEmpty())) {
                     problems.add(name() + " has endpoints of '" + app.name() + "' that are no Services of the app: "
                             + String.join(", ", endpoints(app)) + "; name the app's Service alone");
                 }

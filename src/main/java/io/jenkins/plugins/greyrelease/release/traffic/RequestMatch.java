@@ -10,7 +10,7 @@ public record RequestMatch(In in, String name, String value) {
     /** The syntax that {@link #read} accepts, for error messages. */
     public static final String FORM = "'header NAME: VALUE', 'cookie NAME: VALUE' or 'query NAME: VALUE'";
 
-    private static final Pattern WRITTEN =
+    private static final Pattern SYNTAX =
             Pattern.compile("(header|cookie|query) ([!#$%&'*+.^_`|~0-9A-Za-z-]{1,256}): ?([\\x20-\\x7e]{1,1024})");
 
     /** A part of a request. */
@@ -27,7 +27,7 @@ public record RequestMatch(In in, String name, String value) {
 
     /** Parses a string such as {@code header X-Canary: yes}. Returns empty if the syntax is invalid. */
     public static Optional<RequestMatch> read(String text) {
-        Matcher matcher = WRITTEN.matcher(text.trim());
+        Matcher matcher = SYNTAX.matcher(text.trim());
         return matcher.matches()
                 ? Optional.of(new RequestMatch(
                         In.valueOf(matcher.group(1).toUpperCase(Locale.ROOT)), matcher.group(2), matcher.group(3)))

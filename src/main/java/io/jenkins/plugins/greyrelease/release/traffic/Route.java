@@ -76,19 +76,19 @@ record Route(GenericKubernetesResource object, ArrayNode rules) {
      */
     Set<String> unreadBy() {
         Long generation = object.getMetadata().getGeneration();
-        Map<String, Long> read = new TreeMap<>();
+        Map<String, Long> observedGenerations = new TreeMap<>();
         JsonNode status = JsonTrees.of(object).path("status");
         for (JsonNode parent : status.path("parents")) {
             for (JsonNode condition : parent.path("conditions")) {
-                long seen = condition.path("observedGeneration").asLong();
-                if (seen > 0) {
-                    read.merge(parent.at("/parentRef/name").asText(), seen, Math::max);
+                long observed = condition.path("observedGeneration").asLong();
+                if (observed > 0) {
+                    observedGenerations.merge(parent.at("/parentRef/name").asText(), observed, Math::max);
                 }
             }
         }
-        read.values().removeIf(seen -> generation == null || seen >= generation);
-        read.keySet().retainAll(spec(object).path("parentRefs").findValuesAsText("name"));
-        return read.keySet();
+        observedGenerations.values().removeIf(seen -> generation == null || seen >= generation);
+        observedGenerations.keySet().retainAll(spec(object).path("parentRefs").findValuesAsText("name"));
+        return observedGenerations.keySet();
     }
 
     /**
@@ -133,24 +133,24 @@ record Route(GenericKubernetesResource object, ArrayNode rules) {
     }
 
     /** Maps each Gateway feature that the split requires to advice on how to do without it. */
-    Map<String, String> needs(Division division) {
-        Map<String, String> needs = new TreeMap<>();
+    Map<String, String> requiredFeatures(Division division) {
+        Map<String, String> features = new TreeMap<>();
         if (!Kind.HTTP_ROUTE.kind().equals(object.getKind())) {
-            return needs;
+            return features;
         }
         if (division.mirror() > 0) {
-            needs.put(GatewayFeatures.MIRROR, "leave 'mirror' out");
+            features.put(GatewayFeatures.MIRROR, "leave 'mirror' out");
         }
         if (division.mirror() > 0 && division.mirror() < 100) {
-            needs.put(GatewayFeatures.MIRROR_PART, "write mirror: 100, or leave it out");
+            features.put(GatewayFeatures.MIRROR_PART, "write mirror: 100, or leave it out");
         }
         if (division.mirror() > 0 && rules.findValue("requestMirror") != null) {
-            needs.put(GatewayFeatures.MIRRORS, "the route copies requests already, so leave 'mirror' out");
+            features.put(GatewayFeatures.MIRRORS, "the route copies requests already, so leave 'mirror' out");
         }
         if (division.match().stream().anyMatch(RequestMatch::isQuery)) {
-            needs.put(GatewayFeatures.QUERY, "let 'match' name a header or a cookie");
+            features.put(GatewayFeatures.QUERY, "let 'match' name a header or a cookie");
         }
-        return needs;
+        return features;
     }
 
     /** Returns a copy of the object with the given rules. */

@@ -52,21 +52,21 @@ interface RouteForm {
     void unmirror(ObjectNode rule, Predicate<JsonNode> isOurs);
 
     /** Removes the matching items from a list, and removes the list if it becomes empty. */
-    static void removeIf(ObjectNode rule, String list, Predicate<JsonNode> which) {
+    static void removeIf(ObjectNode rule, String list, Predicate<JsonNode> predicate) {
         if (rule.get(list) instanceof ArrayNode items
-                && StreamSupport.stream(items.spliterator(), false).anyMatch(which)) {
-            ArrayNode left = rule.putArray(list);
+                && StreamSupport.stream(items.spliterator(), false).anyMatch(predicate)) {
+            ArrayNode remaining = rule.putArray(list);
             items.forEach(item -> {
-                if (!which.test(item)) {
-                    left.add(item);
+                if (!predicate.test(item)) {
+                    remaining.add(item);
                 }
             });
-            if (left.isEmpty()) {
+            if (remaining.isEmpty()) {
                 rule.remove(list);
             }
         }
     }
 
     /** Appends a condition to a match. */
-    void demand(ObjectNode match, HeaderMatch asked);
+    void addCondition(ObjectNode match, HeaderMatch condition);
 }

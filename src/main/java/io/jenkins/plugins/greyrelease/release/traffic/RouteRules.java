@@ -46,10 +46,12 @@ final class RouteRules {
      * excluded.
      */
     List<ObjectNode> appRefs(Route route, JsonNode rule) {
-        return route.refs(rule).stream().filter(ref -> isApps(route, rule, ref)).toList();
+        return route.refs(rule).stream()
+                .filter(ref -> isAppRef(route, rule, ref))
+                .toList();
     }
 
-    private boolean isApps(Route route, JsonNode rule, JsonNode ref) {
+    private boolean isAppRef(Route route, JsonNode rule, JsonNode ref) {
         return route.weight(rule, ref) > 0
                 && route.target(ref).filter(names::includes).isPresent();
     }
@@ -95,14 +97,14 @@ final class RouteRules {
             }
             ObjectNode divided = divided(route, rule, division);
             weights.add(new RouteNote.Weights(
-                    RouteNote.fingerprint(route.matches(rule)), written(route, rule), written(route, divided)));
+                    RouteNote.fingerprint(route.matches(rule)), weightsOf(route, rule), weightsOf(route, divided)));
             rules.add(divided);
         }
         int users = division.users().map(UserShare::percent).orElse(0);
         return new Divided(rules.addAll(last), new RouteNote(added, weights, users));
     }
 
-    private static List<Integer> written(Route route, JsonNode rule) {
+    private static List<Integer> weightsOf(Route route, JsonNode rule) {
         return route.refs(rule).stream()
                 .map(ref -> ref.path(WEIGHT).asInt(RouteNote.Weights.OMITTED))
                 .toList();
@@ -110,11 +112,11 @@ final class RouteRules {
 
     /** The factor for the weights of a rule: {@link #SCALE}, or less if a weight would exceed the limit. */
     static int scale(Route route, JsonNode rule) {
-        int heaviest = route.refs(rule).stream()
+        int maxWeight = route.refs(rule).stream()
                 .mapToInt(ref -> route.weight(rule, ref))
                 .max()
                 .orElse(0);
-        return Math.max(1, Math.min(SCALE, MAX_WEIGHT / Math.max(1, heaviest)));
+        return Math.max(1, Math.min(SCALE, MAX_WEIGHT / Math.max(1, maxWeight)));
     }
 
     private ObjectNode divided(Route route, JsonNode rule, Division division) {
@@ -123,7 +125,7 @@ final class RouteRules {
         ArrayNode refs = copy.putArray(route.form().refs());
         for (ObjectNode ref : route.refs(rule)) {
             int weight = route.weight(rule, ref) * scale;
-            if (isApps(route, rule, ref)) {
+            if (isAppRef(route, rule, ref)) {
                 int canary = (int) ((long) weight * division.share() / SCALE);
                 refs.add(to(route, ref, Track.STABLE).put(WEIGHT, weight - canary));
                 refs.add(to(route, ref, Track.CANARY).put(WEIGHT, canary));
@@ -156,12 +158,12 @@ final class RouteRules {
         ArrayNode matches = copy.putArray(route.form().matches());
         for (JsonNode match : route.matches(rule)) {
             ObjectNode narrower = match.deepCopy();
-            route.form().demand(narrower, apart.match());
+            route.form().addCondition(narrower, apart.match());
             matches.add(narrower);
         }
         ArrayNode refs = copy.putArray(route.form().refs());
         for (ObjectNode ref : route.refs(rule)) {
-            refs.add(isApps(route, rule, ref) ? to(route, ref, apart.to()) : ref.deepCopy());
+            refs.add(isAppRef(route, rule, ref) ? to(route, ref, apart.to()) : ref.deepCopy());
         }
         if (apart.to() == Track.STABLE) {
             mirror(route, rule, copy, division);
@@ -202,7 +204,7 @@ final class RouteRules {
     private static Optional<List<Integer>> take(List<RouteNote.Weights> noted, Route route, JsonNode rule) {
         String matches = RouteNote.fingerprint(route.matches(rule));
         List<RouteNote.Weights> candidates = noted.stream()
-                .filter(each -> each.after().equals(written(route, rule)))
+                .filter(each -> each.after().equals(weightsOf(route, rule)))
                 .toList();
         Optional<RouteNote.Weights> found = candidates.stream()
                 .filter(each -> each.matches().equals(matches))
@@ -222,22 +224,22 @@ final class RouteRules {
     /** The references of a rule, with each pair of generated Services replaced by the app's original Service. */
     private List<ObjectNode> merged(Route route, JsonNode rule) {
         List<ObjectNode> merged = new ArrayList<>();
-        List<ObjectNode> left = new ArrayList<>(route.refs(rule));
-        while (!left.isEmpty()) {
-            ObjectNode ref = left.remove(0);
+        List<ObjectNode> remaining = new ArrayList<>(route.refs(rule));
+        while (!remaining.isEmpty()) {
+            ObjectNode ref = remaining.remove(0);
             Optional<Track> track = track(route, ref);
             if (track.isEmpty()) {
                 merged.add(ref.deepCopy());
                 continue;
             }
-            ObjectNode own = own(route, ref);
-            Optional<ObjectNode> partner = left.stream()
+            ObjectNode own = originalRef(route, ref);
+            Optional<ObjectNode> partner = remaining.stream()
                     .filter(other -> track(route, other)
                             .filter(its -> its != track.get())
                             .isPresent())
-                    .filter(other -> own(route, other).equals(own))
+                    .filter(other -> originalRef(route, other).equals(own))
                     .findFirst();
-            partner.ifPresent(left::remove);
+            partner.ifPresent(remaining::remove);
             merged.add(own.put(
                     WEIGHT,
                     route.weight(rule, ref)
@@ -247,7 +249,7 @@ final class RouteRules {
     }
 
     /** Maps a generated reference back to the app's original Service, without a weight. */
-    private ObjectNode own(Route route, ObjectNode ref) {
+    private ObjectNode originalRef(Route route, ObjectNode ref) {
         ObjectNode own = route.form()
                 .to(ref, names.origin(route.target(ref).orElseThrow().service()));
         own.remove(WEIGHT);

@@ -167,11 +167,11 @@ final class RulePrecedence {
 
     /** A route without hostnames inherits its listener's, which may overlap with the other route's. */
     private static boolean sharesHost(Route one, Route other, String field) {
-        JsonNode some = one.spec().path(field);
-        JsonNode more = other.spec().path(field);
-        return some.isEmpty()
-                || more.isEmpty()
-                || JsonTrees.items(some).anyMatch(a -> JsonTrees.items(more)
+        JsonNode hosts = one.spec().path(field);
+        JsonNode otherHosts = other.spec().path(field);
+        return hosts.isEmpty()
+                || otherHosts.isEmpty()
+                || JsonTrees.items(hosts).anyMatch(a -> JsonTrees.items(otherHosts)
                         .anyMatch(b -> covers(a.asText(), b.asText()) || covers(b.asText(), a.asText())));
     }
 

@@ -31,7 +31,7 @@ final class RuleRoute implements TrafficRoute<GenericKubernetesResource> {
     private final ArrayNode rules;
     private final VersionNames names;
     private final ProbeRule probe;
-    private final RouteRules logic;
+    private final RouteRules routeRules;
 
     /** The route without this release's probe rule. */
     private final Route route;
@@ -51,7 +51,7 @@ final class RuleRoute implements TrafficRoute<GenericKubernetesResource> {
         this.rules = stored.rules();
         this.names = names;
         this.probe = new ProbeRule(names.release());
-        this.logic = new RouteRules(names);
+        this.routeRules = new RouteRules(names);
         this.route = new Route(stored.object(), probe.removed(rules));
     }
 
@@ -76,12 +76,12 @@ final class RuleRoute implements TrafficRoute<GenericKubernetesResource> {
     }
 
     private Route readOriginal() {
-        return dividedTargets().isEmpty() ? route : new Route(route.object(), logic.joined(route));
+        return dividedTargets().isEmpty() ? route : new Route(route.object(), routeRules.joined(route));
     }
 
     /** The references of a rule of {@link #original} that send requests to the app. */
     List<ObjectNode> appRefs(JsonNode rule) {
-        return logic.appRefs(route, rule);
+        return routeRules.appRefs(route, rule);
     }
 
     /** The rules of {@link #original} that send requests to the app. */
@@ -142,7 +142,7 @@ final class RuleRoute implements TrafficRoute<GenericKubernetesResource> {
     }
 
     private OptionalInt readShare() {
-        return logic.share(route);
+        return routeRules.share(route);
     }
 
     private RouteNote readNote() {
@@ -163,25 +163,26 @@ final class RuleRoute implements TrafficRoute<GenericKubernetesResource> {
         if (isDivided.computeIfAbsent(division, this::hasRulesOf)) {
             return Optional.empty();
         }
-        RouteRules.Divided wanted = logic.divided(route, division);
+        RouteRules.Divided desired = routeRules.divided(route, division);
         boolean hasRoomForProbe = kind.equals(Kind.HTTP_ROUTE)
-                && wanted.rules().size() < MAX_RULES
-                && JsonTrees.items(wanted.rules())
+                && desired.rules().size() < MAX_RULES
+                && JsonTrees.items(desired.rules())
                                 .mapToInt(rule -> route.matches(rule).size())
                                 .sum()
                         < MAX_MATCHES;
         return Optional.of(annotated(
-                hasRoomForProbe ? probe.added(wanted.rules(), route.generation()) : wanted.rules(),
-                Optional.of(wanted.note())));
+                hasRoomForProbe ? probe.added(desired.rules(), route.generation()) : desired.rules(),
+                Optional.of(desired.note())));
     }
 
     private boolean hasRulesOf(Division division) {
-        return withoutOtherReleases(logic.divided(route, division).rules()).equals(withoutOtherReleases(route.rules()));
+        return withoutOtherReleases(routeRules.divided(route, division).rules())
+                .equals(withoutOtherReleases(route.rules()));
     }
 
     /** The number of rules after the split, excluding the probe rule. */
     int size(Division division) {
-        return logic.divided(route, division).rules().size();
+        return routeRules.divided(route, division).rules().size();
     }
 
     /**
@@ -189,13 +190,13 @@ final class RuleRoute implements TrafficRoute<GenericKubernetesResource> {
      * trigger a write: otherwise two releases would keep reordering each other's rules.
      */
     private List<JsonNode> withoutOtherReleases(ArrayNode all) {
-        List<JsonNode> left =
+        List<JsonNode> remaining =
                 JsonTrees.items(all).filter(rule -> !ProbeRule.isAny(rule)).toList();
         for (String release : RouteNote.otherReleases(object(), names.release())) {
-            left = addedBy(release, new Route(object(), all.arrayNode().addAll(left)))
+            remaining = addedBy(release, new Route(object(), all.arrayNode().addAll(remaining)))
                     .others();
         }
-        return left;
+        return remaining;
     }
 
     /** The ID of another release that has split this rule, if any. */
@@ -211,14 +212,14 @@ final class RuleRoute implements TrafficRoute<GenericKubernetesResource> {
 
     @Override
     public Optional<GenericKubernetesResource> joined() {
-        ArrayNode wanted = logic.joined(route);
+        ArrayNode desired = routeRules.joined(route);
         boolean hasNote =
                 Workloads.annotation(object(), RouteNote.key(names.release())).isPresent();
-        return wanted.equals(rules) && !hasNote ? Optional.empty() : Optional.of(annotated(wanted, Optional.empty()));
+        return desired.equals(rules) && !hasNote ? Optional.empty() : Optional.of(annotated(desired, Optional.empty()));
     }
 
-    private GenericKubernetesResource annotated(ArrayNode wanted, Optional<RouteNote> note) {
-        GenericKubernetesResource changed = route.with(wanted);
+    private GenericKubernetesResource annotated(ArrayNode desired, Optional<RouteNote> note) {
+        GenericKubernetesResource changed = route.with(desired);
         Map<String, String> annotations = new LinkedHashMap<>(
                 Objects.requireNonNullElse(changed.getMetadata().getAnnotations(), Map.of()));
         annotations.compute(RouteNote.key(names.release()), (key, old) -> note.map(RouteNote::text)
@@ -250,7 +251,7 @@ final class RuleRoute implements TrafficRoute<GenericKubernetesResource> {
 
     @Override
     public Map<String, String> needs(Division division) {
-        return original().needs(division);
+        return original().requiredFeatures(division);
     }
 
     @Override

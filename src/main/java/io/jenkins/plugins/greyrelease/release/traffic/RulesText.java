@@ -60,11 +60,11 @@ record RulesText(String text, List<App> apps) {
         ObjectNode rules = JSON.createObjectNode();
         while (parser.nextToken() == JsonToken.FIELD_NAME) {
             String member = parser.currentName();
-            int begin = (int) parser.currentTokenLocation().getCharOffset();
+            int start = (int) parser.currentTokenLocation().getCharOffset();
             parser.nextToken();
             rules.set(member, parser.readValueAsTree());
             if (member.equals(RELEASE)) {
-                from = begin;
+                from = start;
                 to = end(parser);
             }
         }
@@ -75,9 +75,9 @@ record RulesText(String text, List<App> apps) {
         return (int) parser.currentLocation().getCharOffset();
     }
 
-    private static void expect(JsonParser parser, boolean there, String what) throws IOException {
-        if (!there) {
-            throw new JsonParseException(parser, "expected " + what);
+    private static void expect(JsonParser parser, boolean condition, String expected) throws IOException {
+        if (!condition) {
+            throw new JsonParseException(parser, "expected " + expected);
         }
     }
 

@@ -11,18 +11,19 @@ import java.util.regex.Pattern;
  * @param rest the optional namespace and domain after the name
  */
 public record ServiceAddress(String service, String rest, int port) {
-    private static final Pattern FORM = Pattern.compile(
+    private static final Pattern ADDRESS = Pattern.compile(
             "(?<service>[a-z]([a-z0-9-]*[a-z0-9])?)(?<rest>(\\.(?<namespace>[a-z0-9-]+)(\\.svc(\\..+)?)?)?)"
                     + ":(?<port>\\d{1,5})");
 
     /** Parses an address. Returns empty unless it refers to a Service in the given namespace. */
     public static Optional<ServiceAddress> read(String text, String namespace) {
-        Matcher form = FORM.matcher(text);
-        boolean here = form.matches()
-                && (form.group("namespace") == null || form.group("namespace").equals(namespace));
-        return here
+        Matcher matcher = ADDRESS.matcher(text);
+        boolean isInNamespace = matcher.matches()
+                && (matcher.group("namespace") == null
+                        || matcher.group("namespace").equals(namespace));
+        return isInNamespace
                 ? Optional.of(new ServiceAddress(
-                        form.group("service"), form.group("rest"), Integer.parseInt(form.group("port"))))
+                        matcher.group("service"), matcher.group("rest"), Integer.parseInt(matcher.group("port"))))
                 : Optional.empty();
     }
 

@@ -49,7 +49,7 @@ public final class ServicePins {
     }
 
     /** Returns a copy of the Service with the pin removed. */
-    public static Service released(Service service) {
+    public static Service unpinned(Service service) {
         return new ServiceBuilder(service)
                 .editMetadata()
                 .removeFromAnnotations(PINNED_BY)

@@ -7,12 +7,12 @@ import java.util.stream.Stream;
 
 /** Finds the Services of an app that a release cannot use, because they also select the pods of other workloads. */
 public final class SharedServices {
-    private final AppRoutes seen;
+    private final AppRoutes appRoutes;
     private final Map<Target, List<String>> targets;
 
-    public SharedServices(AppRoutes seen) {
-        this.seen = seen;
-        this.targets = seen.targets();
+    public SharedServices(AppRoutes appRoutes) {
+        this.appRoutes = appRoutes;
+        this.targets = appRoutes.targets();
     }
 
     /** The other workloads behind a target, separated by commas; empty if there are none. */
@@ -22,11 +22,11 @@ public final class SharedServices {
 
     /** The problems that prevent a new release from controlling the app's traffic. Each message includes a fix. */
     public List<String> problems(TrafficPolicy policy) {
-        List<TrafficRoute<?>> routes = seen.readAll().stream()
+        List<TrafficRoute<?>> routes = appRoutes.readAll().stream()
                 .filter(route -> policy.sets(route.name()) && route.leadsToApp())
                 .toList();
-        if (routes.isEmpty() && policy.switches() && seen.switchable(false).isEmpty()) {
-            return seen.services().own().stream()
+        if (routes.isEmpty() && policy.switches() && appRoutes.switchable(false).isEmpty()) {
+            return appRoutes.services().own().stream()
                     .map(own -> Target.of(own.getMetadata().getName()))
                     .map(target -> target.describe() + " also selects the pods of " + neighbours(target)
                             + ", which would get no requests after a switch. Give the app a Service of its own, or"
@@ -37,7 +37,7 @@ public final class SharedServices {
     }
 
     private Stream<String> problems(TrafficRoute<?> route) {
-        return seen.targetsOf(route).stream()
+        return appRoutes.targetsOf(route).stream()
                 .filter(target -> !neighbours(target).isEmpty())
                 .map(target -> route.name() + " leads to " + target.describe() + ", which also selects the pods of "
                         + neighbours(target) + ". They would get no requests during the release. Route to a Service or"

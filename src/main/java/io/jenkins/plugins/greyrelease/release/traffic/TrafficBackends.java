@@ -30,20 +30,20 @@ public record TrafficBackends(Extensions extensions) {
      * empty if the only explanation is that the route does not exist.
      */
     public Optional<String> problem(String route) {
-        List<TrafficBackend<?>> its = new ArrayList<>();
+        List<TrafficBackend<?>> matching = new ArrayList<>();
         List<String> names = new ArrayList<>();
         for (TrafficBackend<?> each : extensions.all(TrafficBackend.class)) {
             names.add(each.name());
             if (route.startsWith(each.name() + "/")) {
-                its.add(each);
+                matching.add(each);
             }
         }
-        if (its.isEmpty()) {
+        if (matching.isEmpty()) {
             return Optional.of(
                     "traffic names " + route + ", and nothing that is installed can divide requests there; it"
                             + " can be one of " + names.stream().sorted().collect(Collectors.joining(", ")));
         }
-        return its.get(0).selector().getMatchExpressions().stream()
+        return matching.get(0).selector().getMatchExpressions().stream()
                 .findFirst()
                 .map(label -> "traffic names " + route + ", which is not there or does not have the label "
                         + label.getKey() + "; docs/traffic.md says what it is for");

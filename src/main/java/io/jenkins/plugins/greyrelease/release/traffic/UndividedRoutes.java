@@ -64,15 +64,15 @@ public final class UndividedRoutes {
         JsonNode spec = JsonTrees.of(object).path("spec");
         String name = service.getMetadata().getName();
         String namespace = service.getMetadata().getNamespace();
-        String home = object.getMetadata().getNamespace();
+        String routeNamespace = object.getMetadata().getNamespace();
         Stream<JsonNode> refs = Stream.concat(
                 spec.findValues("service").stream(),
                 spec.findValues("backendRefs").stream().flatMap(JsonTrees::items));
         return refs.anyMatch(ref -> ref.path("name").asText().equals(name)
-                        && ref.path("namespace").asText(home).equals(namespace))
+                        && ref.path("namespace").asText(routeNamespace).equals(namespace))
                 || spec.findValues("destination").stream()
                         .map(destination -> destination.path("host").asText())
-                        .map(host -> host.contains(".") ? host : host + "." + home)
+                        .map(host -> host.contains(".") ? host : host + "." + routeNamespace)
                         .anyMatch(host -> IstioForm.service(host, namespace).equals(Optional.of(name)));
     }
 }

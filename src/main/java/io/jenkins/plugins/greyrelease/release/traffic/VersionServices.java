@@ -56,8 +56,8 @@ public final class VersionServices {
     }
 
     /** Returns the existing Service with the desired selector and ports, or empty if it already has them. */
-    public static Optional<Service> updated(Service existing, Service wanted) {
-        var spec = wanted.getSpec();
+    public static Optional<Service> updated(Service existing, Service desired) {
+        var spec = desired.getSpec();
         if (spec.getSelector().equals(existing.getSpec().getSelector())
                 && spec.getPorts().equals(existing.getSpec().getPorts())) {
             return Optional.empty();
@@ -78,20 +78,20 @@ public final class VersionServices {
     }
 
     /** Whether this release generated the object. */
-    public static boolean isReleases(HasMetadata object, String release) {
-        return isAnyReleases(object)
+    public static boolean isGeneratedBy(HasMetadata object, String release) {
+        return isGenerated(object)
                 && Workloads.label(object, ReleaseLabels.RELEASE).equals(release);
     }
 
     /** Whether any release generated the object. */
-    public static boolean isAnyReleases(HasMetadata object) {
+    public static boolean isGenerated(HasMetadata object) {
         return !Workloads.label(object, ReleaseLabels.RELEASE).isEmpty();
     }
 
     /** Whether any release generated this Service from the other one. */
     public static boolean isGeneratedFrom(Service service, Service own) {
         VersionNames names = new VersionNames(Workloads.label(service, ReleaseLabels.RELEASE), Set.of());
-        return isAnyReleases(service)
+        return isGenerated(service)
                 && names.origin(service.getMetadata().getName())
                         .equals(own.getMetadata().getName());
     }

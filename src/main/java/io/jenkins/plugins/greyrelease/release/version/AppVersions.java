@@ -22,12 +22,12 @@ import java.util.stream.Stream;
  */
 final class AppVersions {
     private final List<RevisionHistory> fleet;
-    private final ImageKeys same;
-    private final Set<String> own;
+    private final ImageKeys imageKeys;
+    private final Set<String> clusterSpecific;
 
     AppVersions(List<RevisionHistory> fleet) {
         this.fleet = fleet;
-        this.same = new ImageKeys(fleet.stream()
+        this.imageKeys = new ImageKeys(fleet.stream()
                 .flatMap(RevisionHistory::all)
                 .flatMap(each -> PodImages.of(each.template()).stream())
                 .toList());
@@ -35,73 +35,74 @@ final class AppVersions {
                 .flatMap(RevisionHistory::all)
                 .flatMap(each -> containers(each.template()))
                 .map(Container::getName)
-                .filter(this::isOwn)
+                .filter(this::isClusterSpecific)
                 .collect(Collectors.toSet());
-        boolean some = fleet.stream()
-                .allMatch(past -> containers(past.now().template()).anyMatch(each -> !found.contains(each.getName())));
-        this.own = some ? found : Set.of();
+        boolean hasSharedContainer = fleet.stream()
+                .allMatch(history ->
+                        containers(history.now().template()).anyMatch(each -> !found.contains(each.getName())));
+        this.clusterSpecific = hasSharedContainer ? found : Set.of();
     }
 
     /**
      * Whether a container is cluster-specific: it is missing or has a different image in some cluster, and no cluster
      * has ever changed it.
      */
-    private boolean isOwn(String name) {
-        Set<String> everywhere = new HashSet<>();
-        for (RevisionHistory past : fleet) {
-            Set<String> here =
-                    past.all().map(each -> image(each.template(), name)).collect(Collectors.toSet());
-            if (here.size() > 1) {
+    private boolean isClusterSpecific(String name) {
+        Set<String> fleetImages = new HashSet<>();
+        for (RevisionHistory history : fleet) {
+            Set<String> clusterImages =
+                    history.all().map(each -> image(each.template(), name)).collect(Collectors.toSet());
+            if (clusterImages.size() > 1) {
                 return false;
             }
-            everywhere.addAll(here);
+            fleetImages.addAll(clusterImages);
         }
-        return everywhere.size() > 1;
+        return fleetImages.size() > 1;
     }
 
     /** The key of the container's image, or an empty string if there is no such container. */
     private String image(PodTemplateSpec template, String name) {
         return containers(template)
                 .filter(container -> name.equals(container.getName()))
-                .map(container -> same.of(container.getImage()))
+                .map(container -> imageKeys.of(container.getImage()))
                 .findFirst()
                 .orElse("");
     }
 
-    ImageKeys same() {
-        return same;
+    ImageKeys imageKeys() {
+        return imageKeys;
     }
 
     /** A key that is equal for equal versions. */
     Set<String> key(Revision revision) {
-        return same.of(images(revision));
+        return imageKeys.of(images(revision));
     }
 
     /** The images that identify the revision's version. */
     List<String> images(Revision revision) {
         return containers(revision.template())
-                .filter(container -> !own.contains(container.getName()))
+                .filter(container -> !clusterSpecific.contains(container.getName()))
                 .map(Container::getImage)
                 .distinct()
                 .toList();
     }
 
     /** The version's images as a comma-separated list. */
-    String words(Revision revision) {
+    String describe(Revision revision) {
         return String.join(", ", images(revision));
     }
 
     /**
      * Builds a single rollback target for all clusters.
      *
-     * @param meant the chosen revision in each cluster that has one, all with the same images
+     * @param chosen the chosen revision in each cluster that has one, all with the same images
      */
-    RollbackTarget version(Map<RevisionHistory, Revision> meant) {
+    RollbackTarget version(Map<RevisionHistory, Revision> chosen) {
         RollbackTarget byImages =
-                RollbackTarget.of(images(meant.values().iterator().next()));
+                RollbackTarget.of(images(chosen.values().iterator().next()));
         Set<String> templates = new TreeSet<>();
-        meant.forEach((past, revision) -> {
-            Optional<PodTemplateSpec> found = past.template(byImages);
+        chosen.forEach((history, revision) -> {
+            Optional<PodTemplateSpec> found = history.template(byImages);
             if (found.filter(each -> revision.hasPodsOf(each)).isEmpty()) {
                 templates.add(TemplateHash.of(revision.template()));
             }

@@ -66,15 +66,17 @@ public record ClusterHistory(HasMetadata stable, RevisionHistory revisions, AppR
 
     private Remains remains(String release, ReleaseBeginning start) {
         // Older records have no hashes, so the ReplicaSet name identifies the release instead.
-        boolean hashes = !start.fromTemplate().isEmpty();
-        Optional<Revision> brought = hashes ? withHash(start.toTemplate()) : firstRevisionOf(release);
-        if (brought.filter(each -> each.hasPodsOf(revisions.now().template())).isEmpty()) {
+        boolean hasHashes = !start.fromTemplate().isEmpty();
+        Optional<Revision> releasedRevision = hasHashes ? withHash(start.toTemplate()) : firstRevisionOf(release);
+        if (releasedRevision
+                .filter(each -> each.hasPodsOf(revisions.now().template()))
+                .isEmpty()) {
             return replaced();
         }
-        Optional<Revision> before = hashes
+        Optional<Revision> before = hasHashes
                 ? withHash(start.fromTemplate())
                 : revisions.before().stream()
-                        .filter(each -> each.number() < brought.get().number())
+                        .filter(each -> each.number() < releasedRevision.get().number())
                         .findFirst()
                         .filter(each -> PodImages.of(each.template()).containsAll(start.from()));
         return before.filter(revisions.now()::equals).isPresent() ? replaced() : restoring(before);
@@ -115,7 +117,7 @@ public record ClusterHistory(HasMetadata stable, RevisionHistory revisions, AppR
     private Optional<Revision> withHash(String hash) {
         return revisions
                 .all()
-                .filter(each -> TemplateHash.is(hash, each.template()))
+                .filter(each -> TemplateHash.matches(hash, each.template()))
                 .findFirst();
     }
 }

@@ -19,40 +19,42 @@ public final class NamedVersion {
     private final List<RevisionHistory> fleet;
     private final AppVersions editions;
 
-    NamedVersion(String name, List<RevisionHistory> fleet, AppVersions editions) {
+    NamedVersion(String name, List<RevisionHistory> fleet, AppVersions versions) {
         this.name = name;
         this.fleet = fleet;
-        this.editions = editions;
+        this.editions = versions;
     }
 
     Choice choose() {
         Map<RevisionHistory, Revision> numbered = new LinkedHashMap<>();
         Map<Set<String>, List<String>> tagged = new LinkedHashMap<>();
-        List<String> readings = new ArrayList<>();
-        for (RevisionHistory past : fleet) {
-            past.all()
+        List<String> interpretations = new ArrayList<>();
+        for (RevisionHistory history : fleet) {
+            history.all()
                     .filter(each -> Long.toString(each.number()).equals(name))
                     .findFirst()
                     .ifPresent(each -> {
-                        numbered.put(past, each);
-                        readings.add(past.cluster() + ": revision " + name + " is " + editions.words(each));
+                        numbered.put(history, each);
+                        interpretations.add(
+                                history.cluster() + ": revision " + name + " is " + editions.describe(each));
                     });
-            past.all().map(this::images).filter(images -> !images.isEmpty()).forEach(images -> {
-                if (tagged.putIfAbsent(editions.same().of(images), images) == null) {
-                    readings.add(past.cluster() + ": '" + name + "' is the name of " + String.join(", ", images));
+            history.all().map(this::images).filter(images -> !images.isEmpty()).forEach(images -> {
+                if (tagged.putIfAbsent(editions.imageKeys().of(images), images) == null) {
+                    interpretations.add(
+                            history.cluster() + ": '" + name + "' is the name of " + String.join(", ", images));
                 }
             });
         }
         Set<Set<String>> versions =
                 Set.copyOf(numbered.values().stream().map(editions::key).toList());
-        boolean clear = versions.isEmpty()
+        boolean isUnambiguous = versions.isEmpty()
                 ? tagged.size() <= 1
                 : versions.size() == 1
                         && tagged.keySet().stream()
                                 .allMatch(images -> versions.iterator().next().containsAll(images));
-        if (!clear) {
+        if (!isUnambiguous) {
             return new Choice.Refused("to: '" + name + "' can mean different versions:\n  "
-                    + String.join("\n  ", readings)
+                    + String.join("\n  ", interpretations)
                     + "\nGive the whole name of the image that all clusters shall run");
         }
         if (!numbered.isEmpty()) {

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /** The versions that were rolled back, from the records of an app's clusters. Pure. */
 public final class RecordedRollbacks {
     private final Map<String, List<RolledBackVersion>> byCluster = new TreeMap<>();
-    private final List<RolledBackVersion> standing = new ArrayList<>();
+    private final List<RolledBackVersion> effectiveRollbacks = new ArrayList<>();
     private final ReleaseOrder order;
 
     /** @param events the lines of each cluster's record, see {@code ReleaseRecord.EVENTS} */
@@ -31,13 +31,13 @@ public final class RecordedRollbacks {
 
     /** A version that was rolled back counts as good again once a user explicitly rolls back to it. */
     private void apply(List<RolledBackVersion> release) {
-        boolean again = standing.removeIf(before -> release.stream()
+        boolean isReinstated = effectiveRollbacks.removeIf(before -> release.stream()
                 .anyMatch(each -> each.asked()
                         && order.precedes(before.release(), each.release())
                         && !before.isOfSettings()
                         && before.from().equals(each.to())));
-        if (!again) {
-            standing.addAll(release);
+        if (!isReinstated) {
+            effectiveRollbacks.addAll(release);
         }
     }
 
@@ -61,12 +61,12 @@ public final class RecordedRollbacks {
     }
 
     /** Whether a revision of this cluster was rolled back and not released again since. */
-    boolean isTakenBack(RevisionHistory past, Revision revision, ImageKeys same) {
-        return standing.stream()
+    boolean isRolledBack(RevisionHistory history, Revision revision, ImageKeys imageKeys) {
+        return effectiveRollbacks.stream()
                 .filter(each -> each.isOfSettings()
                         ? each.template().equals(TemplateHash.of(revision.template()))
-                        : same.has(revision.template(), each.from()))
-                .anyMatch(each -> !ranAfter(each, past, revision, same));
+                        : imageKeys.has(revision.template(), each.from()))
+                .anyMatch(each -> !ranAfter(each, history, revision, imageKeys));
     }
 
     /**
@@ -74,16 +74,17 @@ public final class RecordedRollbacks {
      * A ReplicaSet created by another client counts as later if it is newer than the revision that the rollback
      * restored.
      */
-    private boolean ranAfter(RolledBackVersion rollback, RevisionHistory past, Revision revision, ImageKeys same) {
+    private boolean ranAfter(
+            RolledBackVersion rollback, RevisionHistory history, Revision revision, ImageKeys imageKeys) {
         if (revision.released()) {
             return order.precedes(rollback.release(), revision.release());
         }
-        return of(past.cluster(), rollback.release())
+        return of(history.cluster(), rollback.release())
                 .filter(line -> !line.to().isEmpty())
-                .flatMap(line -> past.all()
-                        .filter(each -> same.has(each.template(), line.to()))
+                .flatMap(line -> history.all()
+                        .filter(each -> imageKeys.has(each.template(), line.to()))
                         .findFirst())
-                .filter(restored -> !restored.equals(past.now()) && revision.number() > restored.number())
+                .filter(restored -> !restored.equals(history.now()) && revision.number() > restored.number())
                 .isPresent();
     }
 }

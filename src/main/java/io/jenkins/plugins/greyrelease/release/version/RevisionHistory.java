@@ -40,10 +40,10 @@ public record RevisionHistory(String cluster, Revision now, List<Revision> befor
          * {@code kubectl rollout restart} sets.
          */
         boolean hasPodsOf(PodTemplateSpec other) {
-            return TemplateHash.same(bare(template), bare(other));
+            return TemplateHash.same(withoutMetadata(template), withoutMetadata(other));
         }
 
-        private static PodTemplateSpec bare(PodTemplateSpec template) {
+        private static PodTemplateSpec withoutMetadata(PodTemplateSpec template) {
             return new PodTemplateSpecBuilder().withSpec(template.getSpec()).build();
         }
     }
@@ -92,12 +92,12 @@ public record RevisionHistory(String cluster, Revision now, List<Revision> befor
      * does.
      */
     public Optional<PodTemplateSpec> template(RollbackTarget version) {
-        ImageKeys same = new ImageKeys(
+        ImageKeys imageKeys = new ImageKeys(
                 Stream.concat(version.images().stream(), all().flatMap(each -> PodImages.of(each.template()).stream()))
                         .toList());
         return all().filter(each -> version.templates().contains(TemplateHash.of(each.template())))
                 .findFirst()
-                .or(() -> all().filter(each -> same.has(each.template(), version.images()))
+                .or(() -> all().filter(each -> imageKeys.has(each.template(), version.images()))
                         .findFirst())
                 .map(Revision::template);
     }
@@ -106,7 +106,7 @@ public record RevisionHistory(String cluster, Revision now, List<Revision> befor
      * Lists the earlier revisions, numbered as in {@code kubectl rollout history}:
      * {@code 2 (shop/cart:2); 1 (shop/cart:1)}.
      */
-    public String words() {
+    public String describe() {
         return before.stream()
                 .map(each -> each.number() + " (" + String.join(", ", PodImages.of(each.template())) + ")")
                 .collect(Collectors.joining("; "));

@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 public final class RollbackTargetChoice {
     private final List<RevisionHistory> fleet;
     private final RecordedRollbacks records;
-    private final AppVersions editions;
+    private final AppVersions versions;
 
     /** The chosen version, or the reason why none can be chosen. */
     public sealed interface Choice {
@@ -41,7 +41,7 @@ public final class RollbackTargetChoice {
     private RollbackTargetChoice(List<RevisionHistory> fleet, RecordedRollbacks records) {
         this.fleet = fleet;
         this.records = records;
-        this.editions = new AppVersions(fleet);
+        this.versions = new AppVersions(fleet);
     }
 
     /**
@@ -50,18 +50,18 @@ public final class RollbackTargetChoice {
      * @param records the rollbacks in those clusters' records
      */
     public static Choice choose(Optional<String> to, List<RevisionHistory> fleet, RecordedRollbacks records) {
-        RollbackTargetChoice way = new RollbackTargetChoice(fleet, records);
-        return to.isPresent() ? new NamedVersion(to.get(), fleet, way.editions).choose() : way.before();
+        RollbackTargetChoice chooser = new RollbackTargetChoice(fleet, records);
+        return to.isPresent() ? new NamedVersion(to.get(), fleet, chooser.versions).choose() : chooser.before();
     }
 
     private Choice before() {
         List<RolledBackVersion> last =
-                records.newest().stream().filter(this::isAsItWas).toList();
+                records.newest().stream().filter(this::isAutoRolledBack).toList();
         if (last.isEmpty()) {
             return oneVersionBack();
         }
         if (last.size() == records.newestReleases()) {
-            return new Choice.Go(stays(), nothing(last.get(0)));
+            return new Choice.Go(currentVersion(), nothingToDoMessage(last.get(0)));
         }
         // Another release ran in other clusters, and nothing shows which of the two came last.
         Choice choice = oneVersionBack();
@@ -72,49 +72,53 @@ public final class RollbackTargetChoice {
                         + " rolled back by itself, and another release ran in other clusters before or after it."
                         + " Select the clusters with 'clusters', or name the version"
                         + advice(fleet.stream()
-                                .flatMap(past -> previous(past).stream())
+                                .flatMap(history -> previous(history).stream())
                                 .toList())))
                 .orElse(choice);
     }
 
     private boolean changesClustersOf(RolledBackVersion rollback, RollbackTarget version) {
         return fleet.stream()
-                .filter(past -> records.of(past.cluster(), rollback.release()).isPresent())
+                .filter(history ->
+                        records.of(history.cluster(), rollback.release()).isPresent())
                 .anyMatch(past ->
                         past.template(version).filter(past.now()::hasPodsOf).isEmpty());
     }
 
     private Choice oneVersionBack() {
-        boolean mixed =
-                fleet.stream().map(past -> editions.key(past.now())).distinct().count() > 1;
-        Map<RevisionHistory, Revision> settings = mixed ? Map.of() : settings();
+        boolean mixed = fleet.stream()
+                        .map(history -> versions.key(history.now()))
+                        .distinct()
+                        .count()
+                > 1;
+        Map<RevisionHistory, Revision> settings = mixed ? Map.of() : beforeSettingsChange();
         if (!settings.isEmpty()) {
-            return new Choice.Go(editions.version(settings), "");
+            return new Choice.Go(versions.version(settings), "");
         }
         Map<RevisionHistory, Revision> previous = new LinkedHashMap<>();
         fleet.forEach(past -> previous(past).ifPresent(each -> previous.put(past, each)));
-        return mixed ? meeting(previous) : common(previous);
+        return mixed ? sharedVersion(previous) : common(previous);
     }
 
     /**
      * Whether the last release rolled back automatically, and its clusters still run the version from before that
      * release.
      */
-    private boolean isAsItWas(RolledBackVersion last) {
+    private boolean isAutoRolledBack(RolledBackVersion last) {
         return !last.asked()
-                && fleet.stream().allMatch(past -> records.of(past.cluster(), last.release())
+                && fleet.stream().allMatch(history -> records.of(history.cluster(), last.release())
                         .map(line -> line.to().isEmpty()
-                                ? !editions.same().has(past.now().template(), line.from())
-                                : editions.same().has(past.now().template(), line.to()))
+                                ? !versions.imageKeys().has(history.now().template(), line.from())
+                                : versions.imageKeys().has(history.now().template(), line.to()))
                         .orElse(true));
     }
 
-    private RollbackTarget stays() {
+    private RollbackTarget currentVersion() {
         Map<RevisionHistory, Revision> now = new LinkedHashMap<>();
-        fleet.forEach(past -> now.put(past, past.now()));
-        RollbackTarget version = editions.version(now);
-        boolean mixed =
-                fleet.stream().anyMatch(past -> !editions.same().has(past.now().template(), version.images()));
+        fleet.forEach(history -> now.put(history, history.now()));
+        RollbackTarget version = versions.version(now);
+        boolean mixed = fleet.stream()
+                .anyMatch(past -> !versions.imageKeys().has(past.now().template(), version.images()));
         return mixed
                 ? new RollbackTarget(
                         version.images(),
@@ -125,7 +129,7 @@ public final class RollbackTargetChoice {
                 : version;
     }
 
-    private String nothing(RolledBackVersion last) {
+    private String nothingToDoMessage(RolledBackVersion last) {
         String further = previous(fleet.get(0))
                 .map(each -> ". To go further back, name the version" + advice(List.of(each)))
                 .orElse("");
@@ -137,18 +141,18 @@ public final class RollbackTargetChoice {
      * The revisions to roll back to if the last release changed only fields other than images. Clusters that it did not
      * change are omitted.
      */
-    private Map<RevisionHistory, Revision> settings() {
+    private Map<RevisionHistory, Revision> beforeSettingsChange() {
         Map<RevisionHistory, Revision> found = new LinkedHashMap<>();
-        for (RevisionHistory past : fleet) {
-            boolean released = past.now().released();
-            for (Revision each : past.before()) {
-                if (!editions.key(each).equals(editions.key(past.now()))) {
+        for (RevisionHistory history : fleet) {
+            boolean released = history.now().released();
+            for (Revision each : history.before()) {
+                if (!versions.key(each).equals(versions.key(history.now()))) {
                     break;
                 }
-                if (each.hasPodsOf(past.now().template())) {
+                if (each.hasPodsOf(history.now().template())) {
                     released |= each.released();
-                } else if (released && !records.isTakenBack(past, each, editions.same())) {
-                    found.put(past, each);
+                } else if (released && !records.isRolledBack(history, each, versions.imageKeys())) {
+                    found.put(history, each);
                     break;
                 }
             }
@@ -156,10 +160,10 @@ public final class RollbackTargetChoice {
         return found;
     }
 
-    private Optional<Revision> previous(RevisionHistory past) {
-        return past.before().stream()
-                .filter(each -> !editions.key(each).equals(editions.key(past.now())))
-                .filter(each -> !records.isTakenBack(past, each, editions.same()))
+    private Optional<Revision> previous(RevisionHistory history) {
+        return history.before().stream()
+                .filter(each -> !versions.key(each).equals(versions.key(history.now())))
+                .filter(each -> !records.isRolledBack(history, each, versions.imageKeys()))
                 .findFirst();
     }
 
@@ -168,22 +172,22 @@ public final class RollbackTargetChoice {
      * on it.
      */
     private Choice common(Map<RevisionHistory, Revision> previous) {
-        Map<Set<String>, Revision> readings = readings(previous.values());
-        if (readings.size() == 1) {
-            return new Choice.Go(editions.version(previous), "");
+        Map<Set<String>, Revision> candidates = byVersion(previous.values());
+        if (candidates.size() == 1) {
+            return new Choice.Go(versions.version(previous), "");
         }
-        if (readings.isEmpty()) {
-            return new Choice.Refused(none());
+        if (candidates.isEmpty()) {
+            return new Choice.Refused(noCandidateMessage());
         }
-        return refused(readings);
+        return refused(candidates);
     }
 
-    private String none() {
+    private String noCandidateMessage() {
         List<Revision> others = fleet.stream()
-                .flatMap(past -> past.before().stream()
-                        .filter(each -> !editions.key(each).equals(editions.key(past.now()))))
+                .flatMap(history -> history.before().stream()
+                        .filter(each -> !versions.key(each).equals(versions.key(history.now()))))
                 .toList();
-        String now = editions.words(fleet.get(0).now());
+        String now = versions.describe(fleet.get(0).now());
         return others.isEmpty()
                 ? "the history of no cluster has a version before " + now
                 : "every version that ran beside " + now + " was rolled back. To run one of them again, name it"
@@ -191,48 +195,48 @@ public final class RollbackTargetChoice {
     }
 
     /** For clusters that run different versions, chooses the version that is current or previous in every cluster. */
-    private Choice meeting(Map<RevisionHistory, Revision> previous) {
-        Map<Set<String>, Revision> readings = new LinkedHashMap<>();
-        for (RevisionHistory past : fleet) {
-            List<Revision> near = new ArrayList<>(List.of(past.now()));
-            Optional.ofNullable(previous.get(past)).ifPresent(near::add);
-            readings.putAll(readings(near));
+    private Choice sharedVersion(Map<RevisionHistory, Revision> previous) {
+        Map<Set<String>, Revision> candidates = new LinkedHashMap<>();
+        for (RevisionHistory history : fleet) {
+            List<Revision> near = new ArrayList<>(List.of(history.now()));
+            Optional.ofNullable(previous.get(history)).ifPresent(near::add);
+            candidates.putAll(byVersion(near));
         }
-        List<Set<String>> met = readings.keySet().stream()
+        List<Set<String>> shared = candidates.keySet().stream()
                 .filter(key -> fleet.stream()
-                        .allMatch(past -> editions.key(past.now()).equals(key)
+                        .allMatch(past -> versions.key(past.now()).equals(key)
                                 || previous.containsKey(past)
-                                        && editions.key(previous.get(past)).equals(key)))
+                                        && versions.key(previous.get(past)).equals(key)))
                 .toList();
-        if (met.size() != 1) {
-            return refused(readings);
+        if (shared.size() != 1) {
+            return refused(candidates);
         }
-        Map<RevisionHistory, Revision> meant = new LinkedHashMap<>();
-        fleet.forEach(
-                past -> meant.put(past, editions.key(past.now()).equals(met.get(0)) ? past.now() : previous.get(past)));
-        return new Choice.Go(editions.version(meant), "");
+        Map<RevisionHistory, Revision> chosen = new LinkedHashMap<>();
+        fleet.forEach(past ->
+                chosen.put(past, versions.key(past.now()).equals(shared.get(0)) ? past.now() : previous.get(past)));
+        return new Choice.Go(versions.version(chosen), "");
     }
 
-    private Map<Set<String>, Revision> readings(Collection<Revision> revisions) {
-        Map<Set<String>, Revision> readings = new LinkedHashMap<>();
-        revisions.forEach(each -> readings.putIfAbsent(editions.key(each), each));
-        return readings;
+    private Map<Set<String>, Revision> byVersion(Collection<Revision> revisions) {
+        Map<Set<String>, Revision> candidates = new LinkedHashMap<>();
+        revisions.forEach(each -> candidates.putIfAbsent(versions.key(each), each));
+        return candidates;
     }
 
-    private Choice refused(Map<Set<String>, Revision> readings) {
+    private Choice refused(Map<Set<String>, Revision> candidates) {
         String table = fleet.stream()
-                .map(past -> past.cluster() + ": runs " + editions.words(past.now())
-                        + previous(past)
-                                .map(each -> ", before it " + editions.words(each))
+                .map(history -> history.cluster() + ": runs " + versions.describe(history.now())
+                        + previous(history)
+                                .map(each -> ", before it " + versions.describe(each))
                                 .orElse(", and remembers no version before it"))
                 .collect(Collectors.joining("\n  ", "\n  ", "\n"));
         return new Choice.Refused("the version before is not the same in all clusters:" + table
-                + "Name the one that all shall run" + advice(readings.values()));
+                + "Name the one that all shall run" + advice(candidates.values()));
     }
 
     private String advice(Collection<Revision> choices) {
         Set<String> images = choices.stream()
-                .map(each -> editions.images(each).get(0))
+                .map(each -> versions.images(each).get(0))
                 .collect(Collectors.toCollection(TreeSet::new));
         return images.isEmpty() ? "" : ": to: '" + String.join("' or to: '", images) + "' (grey run: --earlier IMAGE)";
     }

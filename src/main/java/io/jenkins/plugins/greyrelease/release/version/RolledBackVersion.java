@@ -39,18 +39,21 @@ public record RolledBackVersion(String release, boolean asked, List<String> from
      * Builds the JSON to record when a release ends in one cluster, or returns empty if nothing was rolled back in that
      * cluster.
      *
-     * @param fresh the cluster's new template
-     * @param old the cluster's previous template
+     * @param newTemplate the cluster's new template
+     * @param oldTemplate the cluster's previous template
      */
     public static Optional<ObjectNode> note(
-            Outcome outcome, Change change, Optional<PodTemplateSpec> fresh, Optional<PodTemplateSpec> old) {
+            Outcome outcome,
+            Change change,
+            Optional<PodTemplateSpec> newTemplate,
+            Optional<PodTemplateSpec> oldTemplate) {
         boolean asked = change instanceof Change.Earlier;
-        boolean back = asked ? outcome == Outcome.RELEASED : outcome == Outcome.ROLLED_BACK;
-        if (!back || fresh.isEmpty() || old.isEmpty()) {
+        boolean isRollback = asked ? outcome == Outcome.RELEASED : outcome == Outcome.ROLLED_BACK;
+        if (!isRollback || newTemplate.isEmpty() || oldTemplate.isEmpty()) {
             return Optional.empty();
         }
-        PodTemplateSpec from = asked ? old.get() : fresh.get();
-        PodTemplateSpec to = asked ? fresh.get() : old.get();
+        PodTemplateSpec from = asked ? oldTemplate.get() : newTemplate.get();
+        PodTemplateSpec to = asked ? newTemplate.get() : oldTemplate.get();
         ObjectNode node = Json.createObjectNode();
         PodImages.of(from).forEach(node.putArray("images")::add);
         node.put("template", TemplateHash.of(from));
@@ -66,13 +69,13 @@ public record RolledBackVersion(String release, boolean asked, List<String> from
 
     /** All rollbacks in a record, oldest first. Skips lines that cannot be parsed. */
     static List<RolledBackVersion> read(String events) {
-        Map<String, String> brought = new HashMap<>();
+        Map<String, String> newImages = new HashMap<>();
         List<RolledBackVersion> found = new ArrayList<>();
         for (RecordedEvent event : RecordedEvent.all(events)) {
             ReleaseBeginning.in(event)
                     .flatMap(RolledBackVersion::newImage)
-                    .ifPresent(image -> brought.put(event.release(), image));
-            read(event, brought).ifPresent(found::add);
+                    .ifPresent(image -> newImages.put(event.release(), image));
+            read(event, newImages).ifPresent(found::add);
         }
         return found;
     }
@@ -89,26 +92,26 @@ public record RolledBackVersion(String release, boolean asked, List<String> from
                 : Optional.empty();
     }
 
-    /** @param brought the new image of each release, as a fallback for final lines without rollback details */
-    private static Optional<RolledBackVersion> read(RecordedEvent event, Map<String, String> brought) {
+    /** @param newImages the new image of each release, as a fallback for final lines without rollback details */
+    private static Optional<RolledBackVersion> read(RecordedEvent event, Map<String, String> newImages) {
         String release = event.release();
         JsonNode node = event.line().path(KEY);
         if (node.isObject()) {
             return Optional.of(new RolledBackVersion(
                     release,
                     node.path("asked").asBoolean(),
-                    texts(node.path("images")),
+                    strings(node.path("images")),
                     node.path("template").asText(),
-                    texts(node.path("to"))));
+                    strings(node.path("to"))));
         }
-        return event.outcome().equals(Outcome.ROLLED_BACK.id()) && brought.containsKey(release)
-                ? Optional.of(new RolledBackVersion(release, false, List.of(brought.get(release)), "", List.of()))
+        return event.outcome().equals(Outcome.ROLLED_BACK.id()) && newImages.containsKey(release)
+                ? Optional.of(new RolledBackVersion(release, false, List.of(newImages.get(release)), "", List.of()))
                 : Optional.empty();
     }
 
-    private static List<String> texts(JsonNode array) {
-        List<String> texts = new ArrayList<>();
-        array.forEach(each -> texts.add(each.asText()));
-        return texts;
+    private static List<String> strings(JsonNode array) {
+        List<String> strings = new ArrayList<>();
+        array.forEach(each -> strings.add(each.asText()));
+        return strings;
     }
 }

@@ -53,7 +53,7 @@ public record UndoPlan(
         /** Whether the hash matches either the template that the plan was made for or the template to restore. */
         public boolean expects(String templateHash) {
             return Stream.of(history.revisions().now(), before)
-                    .anyMatch(each -> TemplateHash.is(templateHash, each.template()));
+                    .anyMatch(each -> TemplateHash.matches(templateHash, each.template()));
         }
     }
 
@@ -62,25 +62,25 @@ public record UndoPlan(
         List<Target> targets = new ArrayList<>();
         Map<String, List<String>> skipped = new LinkedHashMap<>();
         List<String> problems = new ArrayList<>();
-        for (ClusterHistory here : fleet) {
+        for (ClusterHistory history : fleet) {
             Optional<String> last = releases.stream()
-                    .filter(id -> here.remainsOf(id).isPresent())
+                    .filter(id -> history.remainsOf(id).isPresent())
                     .reduce((older, newer) -> newer);
             if (last.isEmpty()) {
                 continue;
             }
             String release = last.get();
-            Remains remains = otherRelease(here, fleet, releases)
+            Remains remains = otherRelease(history, fleet, releases)
                     .<Remains>map(other -> new Remains.Gone("is being replaced by release " + other))
-                    .orElseGet(() -> here.remainsOf(release).orElseThrow());
+                    .orElseGet(() -> history.remainsOf(release).orElseThrow());
             if (remains instanceof Remains.InPlace inPlace) {
-                targets.add(new Target(here, release, inPlace.before()));
+                targets.add(new Target(history, release, inPlace.before()));
             } else if (remains instanceof Remains.Gone gone) {
                 skipped.computeIfAbsent("release " + release + " " + gone.reason(), text -> new ArrayList<>())
-                        .add(here.cluster());
+                        .add(history.cluster());
             } else if (remains instanceof Remains.Unknown unknown) {
                 problems.add(
-                        "cluster " + here.cluster() + ": cannot undo release " + release + ": " + unknown.reason());
+                        "cluster " + history.cluster() + ": cannot undo release " + release + ": " + unknown.reason());
             }
         }
         Optional<RollbackTarget> version = version(targets);
@@ -106,13 +106,13 @@ public record UndoPlan(
      * Finds another release that is in progress in this cluster, or that is in progress elsewhere and has yet to reach
      * this cluster.
      */
-    private static Optional<String> otherRelease(ClusterHistory here, List<ClusterHistory> fleet, List<String> own) {
+    private static Optional<String> otherRelease(ClusterHistory history, List<ClusterHistory> fleet, List<String> own) {
         return fleet.stream()
                 .filter(each -> !each.inProgress().isEmpty() && !own.contains(each.inProgress()))
-                .filter(each -> each.cluster().equals(here.cluster())
-                        || each.record().clusters().contains(here.cluster())
+                .filter(each -> each.cluster().equals(history.cluster())
+                        || each.record().clusters().contains(history.cluster())
                                 && !each.record().of(each.inProgress()).isEmpty()
-                                && !here.hasEnded(each.inProgress()))
+                                && !history.hasEnded(each.inProgress()))
                 .map(ClusterHistory::inProgress)
                 .findFirst();
     }

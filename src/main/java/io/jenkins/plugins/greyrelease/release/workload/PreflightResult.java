@@ -84,7 +84,7 @@ public sealed interface PreflightResult {
          * Returns the limits for a release in progress. At that point {@code spec.replicas} is no longer the app's
          * desired count, and the autoscaler may have changed.
          */
-        public Limits underWay(HasMetadata stable, int pods) {
+        public Limits inProgress(HasMetadata stable, int pods) {
             String capacity = Workloads.label(stable, ReleaseLabels.CAPACITY);
             boolean isSurge = capacity.isEmpty() ? surge : capacity.equals("surge");
             return new Limits(pods, isSurge, surgeLimits, minReady, maxReplicas);

@@ -45,15 +45,15 @@ import java.util.Optional;
 public record RolloutContext(
         FleetMember member,
         LabelSelector selector,
-        Optional<PodTemplateSpec> fresh,
-        Optional<PodTemplateSpec> old,
+        Optional<PodTemplateSpec> newTemplate,
+        Optional<PodTemplateSpec> oldTemplate,
         PreflightResult.Limits limits,
-        RolloutProgress standing,
+        RolloutProgress progress,
         Optional<PodCounts> pods,
         CheckProgress check,
-        boolean already,
+        boolean alreadyReleased,
         Optional<PauseReason> pause,
-        boolean backAll,
+        boolean rollsBackAll,
         List<String> refusal,
         List<String> unproven,
         UnappliedFields notApplied,
@@ -81,15 +81,15 @@ public record RolloutContext(
 
     /** Creates the context of a cluster that failed preflight while the release is in progress elsewhere. */
     public static RolloutContext refused(
-            WorkloadStrategy strategy, FleetMember member, ReleaseSpec spec, PreflightResult.Refused no) {
+            WorkloadStrategy strategy, FleetMember member, ReleaseSpec spec, PreflightResult.Refused rejection) {
         PreflightResult.Limits limits =
-                no.stable().map(stable -> strategy.limits(spec, stable)).orElseGet(() -> noPods(spec));
+                rejection.stable().map(stable -> strategy.limits(spec, stable)).orElseGet(() -> noPods(spec));
         return unlocked(
                 member,
-                no.stable().map(WorkloadFields::selector).orElse(new LabelSelector()),
+                rejection.stable().map(WorkloadFields::selector).orElse(new LabelSelector()),
                 limits,
                 RolloutProgress.untouched(member.name(), limits.desired()),
-                no.problems());
+                rejection.problems());
     }
 
     private static PreflightResult.Limits noPods(ReleaseSpec spec) {
@@ -107,27 +107,27 @@ public record RolloutContext(
      * Creates the context of a cluster that is unreachable while the release rolls back in the others. Its state is
      * unknown.
      */
-    public static RolloutContext silent(FleetMember member, ReleaseSpec spec, String why) {
+    public static RolloutContext unreachable(FleetMember member, ReleaseSpec spec, String reason) {
         return unlocked(
-                member, new LabelSelector(), noPods(spec), RolloutProgress.unreachable(member.name()), List.of(why));
+                member, new LabelSelector(), noPods(spec), RolloutProgress.unreachable(member.name()), List.of(reason));
     }
 
     /**
      * Creates the context of a cluster that runs the new version and has no lock.
      *
      * @param before the previous template, or empty if it is not in the history
-     * @param already whether the cluster had the new version before this release started
+     * @param alreadyReleased whether the cluster had the new version before this release started
      */
     public static RolloutContext finished(
             FleetMember member,
             HasMetadata stable,
             Optional<PodTemplateSpec> before,
             PreflightResult.Limits limits,
-            boolean already,
+            boolean alreadyReleased,
             UnappliedFields notApplied) {
         RolloutProgress progress = RolloutProgress.finished(member.name(), limits.desired());
         return unlocked(member, WorkloadFields.selector(stable), limits, progress, List.of())
-                .with(WorkloadFields.template(stable), before, already, List.of(), notApplied, List.of());
+                .with(WorkloadFields.template(stable), before, alreadyReleased, List.of(), notApplied, List.of());
     }
 
     /** The highest batch that has started, or 0 if none has. */
@@ -135,9 +135,9 @@ public record RolloutContext(
         return check.batch();
     }
 
-    /** Whether this context was created by {@link #silent}. */
-    public boolean isSilent() {
-        return !refusal.isEmpty() && standing.unreachable();
+    /** Whether this context was created by {@link #unreachable}. */
+    public boolean isUnreachable() {
+        return !refusal.isEmpty() && progress.unreachable();
     }
 
     /** Creates the context of a cluster that this release has not locked and whose templates are unknown. */
@@ -178,12 +178,12 @@ public record RolloutContext(
                 Optional.of(wanted),
                 before,
                 limits,
-                standing,
+                progress,
                 pods,
                 check,
                 ranAlready,
                 pause,
-                backAll,
+                rollsBackAll,
                 refusal,
                 warnings,
                 unapplied,
@@ -191,13 +191,13 @@ public record RolloutContext(
     }
 
     /** Describes the new version, using this cluster's image references. */
-    public String brings(ReleaseSpec.Change asked) {
-        List<String> before = old.map(PodImages::of).orElse(List.of());
-        List<String> images = fresh.map(PodImages::of).orElse(List.of()).stream()
+    public String describeChange(ReleaseSpec.Change change) {
+        List<String> before = oldTemplate.map(PodImages::of).orElse(List.of());
+        List<String> images = newTemplate.map(PodImages::of).orElse(List.of()).stream()
                 .filter(image -> !before.contains(image))
                 .toList();
-        return asked.images().isEmpty() || asked.images().containsAll(images)
-                ? PlanBinding.change(asked)
+        return change.images().isEmpty() || change.images().containsAll(images)
+                ? PlanBinding.change(change)
                 : "image " + String.join(", ", images);
     }
 
@@ -209,8 +209,8 @@ public record RolloutContext(
      * @return empty if the target template is no longer known
      */
     public Optional<RolloutTerms> terms(ReleaseSpec spec, String plan, RolloutTerms.Holder holder, boolean revert) {
-        Optional<PodTemplateSpec> runs = revert ? fresh : old;
-        return (revert ? old : fresh)
+        Optional<PodTemplateSpec> current = revert ? newTemplate : oldTemplate;
+        return (revert ? oldTemplate : newTemplate)
                 .map(template -> new RolloutTerms(
                         spec.app(),
                         spec.namespace(),
@@ -223,7 +223,7 @@ public record RolloutContext(
                         limits.surgeLimits(),
                         limits.minReady(),
                         limits.maxReplicas(),
-                        runs.map(TemplateHash::of).orElse(""),
+                        current.map(TemplateHash::of).orElse(""),
                         revert ? "" : LastApplied.names(spec.change()),
                         spec.limits(),
                         spec.timing(),
@@ -232,8 +232,8 @@ public record RolloutContext(
     }
 
     /** Whether the release had started in this cluster before this process became its owner. */
-    public boolean hasBegun() {
-        return batch() > 0 || standing.stage() != Stage.UNTOUCHED && standing.stage() != Stage.FORWARD;
+    public boolean hasStarted() {
+        return batch() > 0 || progress.stage() != Stage.UNTOUCHED && progress.stage() != Stage.FORWARD;
     }
 
     public String name() {

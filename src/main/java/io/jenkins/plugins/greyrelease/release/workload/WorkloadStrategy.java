@@ -54,7 +54,7 @@ public interface WorkloadStrategy extends WorkloadModel {
     PreflightResult.Limits limits(ReleaseSpec spec, HasMetadata workload);
 
     /** The decisions for a snapshot in which the workload exists. */
-    WorkloadDecision decide(AppSnapshot seen, RolloutGoal goal, RolloutTerms terms);
+    WorkloadDecision decide(AppSnapshot snapshot, RolloutGoal goal, RolloutTerms terms);
 
     /**
      * Whether this action introduces the new template into the cluster, in which case the template's ConfigMap must be
@@ -63,13 +63,13 @@ public interface WorkloadStrategy extends WorkloadModel {
     boolean introducesTemplate(RolloutAction action);
 
     /** The next action in one cluster. Pure. */
-    default RolloutAction next(AppSnapshot seen, RolloutGoal goal, RolloutTerms terms) {
-        boolean exists = seen.stable()
+    default RolloutAction next(AppSnapshot snapshot, RolloutGoal goal, RolloutTerms terms) {
+        boolean exists = snapshot.stable()
                 .filter(workload -> workload.getMetadata().getDeletionTimestamp() == null)
                 .isPresent();
         return exists
-                ? RolloutDecision.next(decide(seen, goal, terms))
-                : RolloutDecision.gone(kind(), seen, goal, terms);
+                ? RolloutDecision.next(decide(snapshot, goal, terms))
+                : RolloutDecision.gone(kind(), snapshot, goal, terms);
     }
 
     /** The app's workload; empty if it does not exist. */

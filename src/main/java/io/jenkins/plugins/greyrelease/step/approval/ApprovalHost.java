@@ -13,8 +13,8 @@ import java.util.concurrent.Executor;
  * The environment of an approval: the user directory, the display of the prompt, and the storage of the record. The
  * host passes votes to {@link ApprovalRun#vote}.
  *
- * <p>Methods are called on the threads that submit votes, and on {@link #counting}. {@link #kept} is never called
- * concurrently.
+ * <p>Methods are called on the threads that submit votes, and on {@link #countingExecutor}. {@link #store} is never
+ * called concurrently.
  */
 public interface ApprovalHost {
 
@@ -25,12 +25,12 @@ public interface ApprovalHost {
     Scheduler scheduler();
 
     /** The executor for vote counting triggered by a timer, because user lookups can be slow. */
-    default Executor counting() {
+    default Executor countingExecutor() {
         return scheduler();
     }
 
     /** The directory for looking up users. */
-    ApproverDirectory people();
+    ApproverDirectory directory();
 
     /** The current subject of the vote. */
     VoteSubject ballot();
@@ -54,9 +54,9 @@ public interface ApprovalHost {
     /**
      * Stores the record. Called when votes are first requested, and after every change.
      *
-     * @param news the notes added since the last call; empty on the first call
+     * @param newNotes the notes added since the last call; empty on the first call
      */
-    void kept(Approval approval, List<Approval.Note> news);
+    void store(Approval approval, List<Approval.Note> newNotes);
 
     /** Additional sources of votes, such as the change ticket given in the arguments. */
     default List<VoteSource> sources(ManualApprovalArgs args) {

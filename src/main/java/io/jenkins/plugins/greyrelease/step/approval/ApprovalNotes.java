@@ -35,15 +35,15 @@ public final class ApprovalNotes {
      * that is closed.
      *
      * @param approval an approval that belongs to a release
-     * @param news the notes added since the last call
+     * @param newNotes the notes added since the last call
      */
-    public static ApprovalNote note(Approval approval, List<Approval.Note> news) {
+    public static ApprovalNote note(Approval approval, List<Approval.Note> newNotes) {
         VoteSubject ballot = approval.ballot();
-        Message message = news.isEmpty()
+        Message message = newNotes.isEmpty()
                 ? request(approval)
-                : Message.list(news.stream().map(Approval.Note::message).toList());
+                : Message.list(newNotes.stream().map(Approval.Note::message).toList());
         String outcome =
-                news.isEmpty() ? ApprovalNote.REQUESTED : approval.outcome().name();
+                newNotes.isEmpty() ? ApprovalNote.REQUESTED : approval.outcome().name();
         boolean voted = !approval.casts().isEmpty();
         ObjectNode json = approval.outcome().closed() || !voted
                 ? ApprovalJson.tree(approval)

@@ -32,11 +32,11 @@ public final class ApprovalNotices {
     /**
      * Creates one notification for each new note.
      *
-     * @param news the latest notes of the approval
+     * @param newNotes the latest notes of the approval
      */
-    public static List<Notice> noted(RunRef run, Approval approval, List<Approval.Note> news) {
+    public static List<Notice> noted(RunRef run, Approval approval, List<Approval.Note> newNotes) {
         List<Approval.Note> all = approval.notes();
-        int first = all.size() - news.size();
+        int first = all.size() - newNotes.size();
         return IntStream.range(first, all.size())
                 .mapToObj(at -> notice(
                         run,

@@ -47,7 +47,7 @@ public final class ApprovalRun {
     }
 
     /** Creates the record of a new approval. */
-    public static Approval begin(String id, ManualApprovalArgs args, VoteSubject ballot, Instant now) {
+    public static Approval create(String id, ManualApprovalArgs args, VoteSubject ballot, Instant now) {
         return Approval.ask(
                 id, args.message(), args.rules(), ballot, now, args.timeout().map(now::plus));
     }
@@ -59,16 +59,16 @@ public final class ApprovalRun {
     public CompletableFuture<StepOutcome> start() {
         Approval now = record.get();
         if (now.notes().isEmpty() && !now.outcome().closed()) {
-            host.log(ApprovalText.begins(now, args));
+            host.log(ApprovalText.startLine(now, args));
             // Store now, so that the records in the clusters show whose approval the release is waiting for.
-            host.kept(now, List.of());
+            host.store(now, List.of());
             host.warning().ifPresent(new Elsewhere()::note);
         }
-        now.deadline().ifPresent(this::look);
+        now.deadline().ifPresent(this::scheduleCheck);
         args.reminders().ifPresent(this::remindAfter);
-        if (!advance(approval -> approval.look(host.scheduler().now(), host.people()))) {
+        if (!advance(approval -> approval.recount(host.scheduler().now(), host.directory()))) {
             show();
-            host.sources(args).forEach(source -> watched(source.watch(new Elsewhere())));
+            host.sources(args).forEach(source -> addWatch(source.watch(new Elsewhere())));
         }
         return end;
     }
@@ -86,7 +86,7 @@ public final class ApprovalRun {
     public Message vote(Vote vote) {
         int before = record.get().notes().size();
         VoteSubject ballot = host.ballot();
-        if (!advance(approval -> approval.rebound(ballot, vote.at()).vote(vote, host.people()))) {
+        if (!advance(approval -> approval.withSubject(ballot, vote.at()).vote(vote, host.directory()))) {
             show();
         }
         List<Approval.Note> notes = record.get().notes();
@@ -99,14 +99,14 @@ public final class ApprovalRun {
     public void recheck() {
         VoteSubject ballot = host.ballot();
         if (!ballot.equals(record.get().ballot())
-                && !advance(
-                        approval -> approval.rebound(ballot, host.scheduler().now()))) {
+                && !advance(approval ->
+                        approval.withSubject(ballot, host.scheduler().now()))) {
             show();
         }
     }
 
     /** Returns the receiver for votes cast outside Jenkins' pages. */
-    public VoteSource.Taker elsewhere() {
+    public VoteSource.Taker externalVotes() {
         return new Elsewhere();
     }
 
@@ -120,7 +120,7 @@ public final class ApprovalRun {
         @Override
         public void seen(VoteSubject ballot, String place, Instant since) {
             advance(approval -> approval.ballot().equals(ballot)
-                    ? approval.seen(place, since, host.scheduler().now())
+                    ? approval.shownIn(place, since, host.scheduler().now())
                     : approval);
         }
 
@@ -130,14 +130,16 @@ public final class ApprovalRun {
             if (!record.get().has(vote)
                     && !advance(approval -> approval.has(vote)
                             ? approval
-                            : approval.rebound(ballot, host.scheduler().now()).vote(vote, host.people()))) {
+                            : approval.withSubject(ballot, host.scheduler().now())
+                                    .vote(vote, host.directory()))) {
                 show();
             }
         }
 
         @Override
-        public void takenBack(String from, String why) {
-            advance(approval -> approval.takenBack(from, why, host.scheduler().now(), host.people()));
+        public void withdrawn(String from, String reason) {
+            advance(approval ->
+                    approval.withdrawVote(from, reason, host.scheduler().now(), host.directory()));
         }
 
         @Override
@@ -151,10 +153,10 @@ public final class ApprovalRun {
     /**
      * Ends the approval without a decision.
      *
-     * @param why the reason, such as who stopped the run
+     * @param reason the reason, such as who stopped the run
      */
-    public void withdraw(Message why) {
-        advance(approval -> approval.withdrawn(why, host.scheduler().now()));
+    public void withdraw(Message reason) {
+        advance(approval -> approval.withdrawn(reason, host.scheduler().now()));
     }
 
     /**
@@ -169,12 +171,12 @@ public final class ApprovalRun {
             before = record.get();
             after = step.apply(before);
         } while (!record.compareAndSet(before, after));
-        tell();
+        publishNotes();
         if (!after.ballot().equals(before.ballot())) {
             watches().forEach(VoteSource.Watch::changed);
         }
         if (after.outcome() instanceof ApprovalOutcome.Open open && open.enough()) {
-            open.opens().ifPresent(this::look);
+            open.opens().ifPresent(this::scheduleCheck);
         }
         if (after.outcome().closed()) {
             close(after);
@@ -183,13 +185,13 @@ public final class ApprovalRun {
     }
 
     /** Logs new notes and stores the current record, including concurrent changes by other threads. */
-    private synchronized void tell() {
+    private synchronized void publishNotes() {
         Approval now = record.get();
         if (now.notes().size() > told) {
-            List<Approval.Note> news = now.notes().subList(told, now.notes().size());
+            List<Approval.Note> newNotes = now.notes().subList(told, now.notes().size());
             told = now.notes().size();
-            news.forEach(note -> host.log(note.text()));
-            host.kept(now, news);
+            newNotes.forEach(note -> host.log(note.text()));
+            host.store(now, newNotes);
         }
     }
 
@@ -211,14 +213,14 @@ public final class ApprovalRun {
     }
 
     /** Returns the prompt without the details that are slow to compute, such as the commit authors. */
-    public VoteRequest inShort() {
+    public VoteRequest briefRequest() {
         return question(record.get(), List.of());
     }
 
     private void show() {
         Approval now = record.get();
         List<Message> told = new ArrayList<>();
-        now.oneMore(host.people()).ifPresent(told::add);
+        now.extraVoteReason(host.directory()).ifPresent(told::add);
         told.addAll(host.briefing());
         host.show(question(now, told));
         if (record.get().outcome().closed()) {
@@ -237,18 +239,18 @@ public final class ApprovalRun {
                 args.comment());
     }
 
-    private void look(Instant when) {
+    private void scheduleCheck(Instant when) {
         Duration left = Duration.between(host.scheduler().now(), when);
-        later(left.isNegative() ? Duration.ZERO : left, () -> {
+        schedule(left.isNegative() ? Duration.ZERO : left, () -> {
             // The wall clock may have been set back, but the timer shows that the time has passed.
             Instant now = host.scheduler().now();
             Instant reached = now.isBefore(when) ? when : now;
-            advance(approval -> approval.look(reached, host.people()));
+            advance(approval -> approval.recount(reached, host.directory()));
         });
     }
 
     private void remindAfter(Duration every) {
-        later(every, () -> {
+        schedule(every, () -> {
             recheck();
             if (!record.get().outcome().closed()) {
                 host.log(ApprovalText.reminder(record.get(), host.scheduler().now()));
@@ -257,9 +259,9 @@ public final class ApprovalRun {
         });
     }
 
-    private void later(Duration after, Runnable task) {
+    private void schedule(Duration after, Runnable task) {
         Scheduler.Timer timer =
-                host.scheduler().after(after, () -> host.counting().execute(task));
+                host.scheduler().after(after, () -> host.countingExecutor().execute(task));
         synchronized (this) {
             timers.add(timer);
         }
@@ -272,7 +274,7 @@ public final class ApprovalRun {
         return List.copyOf(watches);
     }
 
-    private void watched(VoteSource.Watch watch) {
+    private void addWatch(VoteSource.Watch watch) {
         boolean over;
         synchronized (this) {
             over = closing;
@@ -284,20 +286,20 @@ public final class ApprovalRun {
     }
 
     private StepOutcome outcome(Approval closed) {
-        ApprovalOutcome how = closed.outcome();
-        String message = closed.words() + ": " + closed.message();
-        if (how instanceof ApprovalOutcome.Approved) {
+        ApprovalOutcome result = closed.outcome();
+        String message = closed.describe() + ": " + closed.message();
+        if (result instanceof ApprovalOutcome.Approved) {
             return new StepOutcome(Status.SUCCESS, "", ApprovalText.result(closed));
-        } else if (how instanceof ApprovalOutcome.TimedOut && args.onTimeout() == OnTimeout.FAIL) {
-            return new StepOutcome(Status.FAILURE, inTime(message), ApprovalText.result(closed));
+        } else if (result instanceof ApprovalOutcome.TimedOut && args.onTimeout() == OnTimeout.FAIL) {
+            return new StepOutcome(Status.FAILURE, withTimeout(message), ApprovalText.result(closed));
         }
         return new StepOutcome(
                 Status.ABORTED,
-                how instanceof ApprovalOutcome.TimedOut ? inTime(message) : closed.words(),
+                result instanceof ApprovalOutcome.TimedOut ? withTimeout(message) : closed.describe(),
                 ApprovalText.result(closed));
     }
 
-    private String inTime(String message) {
+    private String withTimeout(String message) {
         return args.timeout()
                 .map(after -> message + " (timed out after " + Durations.shown(after) + ")")
                 .orElse(message);

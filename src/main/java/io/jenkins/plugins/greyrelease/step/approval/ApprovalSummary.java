@@ -25,13 +25,13 @@ import java.util.stream.Stream;
  * check, the changes to the pods, and the commits.
  */
 public final class ApprovalSummary {
-    private static final int MOST_CLUSTERS = 10;
-    private static final int MOST_COMMITS = 5;
-    private static final int MOST_CHANGES = 8;
-    private static final int MOST_CONFIG = 40;
-    private static final int MOST_WARNINGS = 3;
-    private static final int LONGEST = 200;
-    private static final Set<Part> MOVING = EnumSet.of(Part.UNDER_WAY, Part.GOING_BACK);
+    private static final int MAX_CLUSTERS = 10;
+    private static final int MAX_COMMITS = 5;
+    private static final int MAX_CHANGES = 8;
+    private static final int MAX_CONFIG_LINES = 40;
+    private static final int MAX_WARNINGS = 3;
+    private static final int MAX_LINE_LENGTH = 200;
+    private static final Set<Part> ACTIVE_PARTS = EnumSet.of(Part.UNDER_WAY, Part.GOING_BACK);
 
     private ApprovalSummary() {}
 
@@ -50,19 +50,23 @@ public final class ApprovalSummary {
             Optional<Release> release, VoteSubject ballot, Optional<Message> warning, List<Commit> commits) {
         List<Message> lines = new ArrayList<>();
         warning.ifPresent(lines::add);
-        release.ifPresent(under -> {
-            lines.addAll(standings(under.picture().clusters(), ballot));
-            lines.addAll(course(under.soFar(), ballot));
-            lines.addAll(changes(under.changes()));
-            lines.addAll(first(
+        release.ifPresent(running -> {
+            lines.addAll(progressLines(running.picture().clusters(), ballot));
+            lines.addAll(historyLines(running.soFar(), ballot));
+            lines.addAll(changes(running.changes()));
+            lines.addAll(section(
                     Message.of("briefing.config", "new in the configuration:"),
-                    under.configChanges().stream().map(ApprovalSummary::bounded).toList(),
-                    MOST_CONFIG));
-            lines.addAll(first(
+                    running.configChanges().stream()
+                            .map(ApprovalSummary::truncated)
+                            .toList(),
+                    MAX_CONFIG_LINES));
+            lines.addAll(section(
                     Message.of("briefing.patched", "lines of the pod template that change:"),
-                    under.patchedLines().stream().map(ApprovalSummary::bounded).toList(),
-                    MOST_CONFIG));
-            lines.addAll(Message.plain(under.notApplied()));
+                    running.patchedLines().stream()
+                            .map(ApprovalSummary::truncated)
+                            .toList(),
+                    MAX_CONFIG_LINES));
+            lines.addAll(Message.plain(running.notApplied()));
         });
         lines.addAll(commits(commits));
         return lines;
@@ -72,18 +76,18 @@ public final class ApprovalSummary {
      * Describes the progress of each cluster. In a large fleet, the clusters that the vote is for come first, followed
      * by paused and active ones.
      */
-    static List<Message> standings(List<ClusterPicture> clusters, VoteSubject ballot) {
-        Set<String> asked = Set.copyOf(clusters(ballot));
-        List<ClusterPicture> shown = clusters.size() <= MOST_CLUSTERS
+    static List<Message> progressLines(List<ClusterPicture> clusters, VoteSubject ballot) {
+        Set<String> votedClusters = Set.copyOf(clusters(ballot));
+        List<ClusterPicture> shown = clusters.size() <= MAX_CLUSTERS
                 ? clusters
                 : clusters.stream()
-                        .sorted(Comparator.comparing((ClusterPicture each) -> !asked.contains(each.cluster()))
+                        .sorted(Comparator.comparing((ClusterPicture each) -> !votedClusters.contains(each.cluster()))
                                 .thenComparing(each -> !each.paused())
-                                .thenComparing(each -> !MOVING.contains(each.part())))
-                        .limit(MOST_CLUSTERS)
+                                .thenComparing(each -> !ACTIVE_PARTS.contains(each.part())))
+                        .limit(MAX_CLUSTERS)
                         .toList();
-        List<Message> lines =
-                new ArrayList<>(shown.stream().map(ApprovalSummary::standing).toList());
+        List<Message> lines = new ArrayList<>(
+                shown.stream().map(ApprovalSummary::progressLine).toList());
         Map<Part, Integer> rest = new EnumMap<>(Part.class);
         clusters.forEach(each -> rest.merge(each.part(), 1, Integer::sum));
         shown.forEach(each -> rest.merge(each.part(), -1, Integer::sum));
@@ -94,13 +98,13 @@ public final class ApprovalSummary {
                     clusters.size() - shown.size(),
                     rest.entrySet().stream()
                             .filter(each -> each.getValue() > 0)
-                            .map(each -> each.getValue() + " " + words(each.getKey()))
+                            .map(each -> each.getValue() + " " + describe(each.getKey()))
                             .collect(Collectors.joining(", "))));
         }
         return lines;
     }
 
-    private static String words(Part part) {
+    private static String describe(Part part) {
         return switch (part) {
             case NOT_BEGUN -> "not begun";
             case UNDER_WAY -> "under way";
@@ -114,7 +118,7 @@ public final class ApprovalSummary {
         return Stream.of(ballot.cluster().split(" ")).distinct().toList();
     }
 
-    private static Message standing(ClusterPicture cluster) {
+    private static Message progressLine(ClusterPicture cluster) {
         return Message.of(
                 "briefing.cluster",
                 "{0}: batch {1}/{2}, {3} of {4} pods are new and ready; {5}",
@@ -129,13 +133,13 @@ public final class ApprovalSummary {
     /**
      * Describes the result of the batch to approve, the last check before it, and the latest warnings of the release.
      */
-    static List<Message> course(List<ReleaseEvent> soFar, VoteSubject ballot) {
+    static List<Message> historyLines(List<ReleaseEvent> events, VoteSubject ballot) {
         List<String> clusters = clusters(ballot);
         List<Message> lines = new ArrayList<>();
-        for (String cluster : clusters.subList(0, Math.min(MOST_CLUSTERS, clusters.size()))) {
-            last(soFar, Kind.BATCH_REACHED, Optional.of(cluster))
-                    .map(event -> after(
-                            soFar,
+        for (String cluster : clusters.subList(0, Math.min(MAX_CLUSTERS, clusters.size()))) {
+            last(events, Kind.BATCH_REACHED, Optional.of(cluster))
+                    .map(event -> withDuration(
+                            events,
                             Kind.BATCH_STARTED,
                             event,
                             Message.of(
@@ -143,20 +147,20 @@ public final class ApprovalSummary {
                                     "batch {0} in {1}: {2}",
                                     event.batch(),
                                     cluster,
-                                    bounded(event.message()))))
+                                    truncated(event.message()))))
                     .ifPresent(lines::add);
         }
-        if (clusters.size() > MOST_CLUSTERS) {
+        if (clusters.size() > MAX_CLUSTERS) {
             lines.add(Message.of(
-                    "briefing.batch-elsewhere", "the batch is in {0} more clusters", clusters.size() - MOST_CLUSTERS));
+                    "briefing.batch-elsewhere", "the batch is in {0} more clusters", clusters.size() - MAX_CLUSTERS));
         }
-        soFar.stream()
+        events.stream()
                 .filter(event -> event.kind() == Kind.CHECK_PASSED || event.kind() == Kind.UNCHECKED)
                 .reduce((before, next) -> next)
                 .map(event -> event.kind() == Kind.UNCHECKED
                         ? Message.plain(event.cluster().orElse("") + ": " + event.text())
-                        : after(
-                                soFar,
+                        : withDuration(
+                                events,
                                 Kind.BATCH_REACHED,
                                 event,
                                 Message.of(
@@ -165,32 +169,32 @@ public final class ApprovalSummary {
                                         event.batch(),
                                         event.cluster().orElse(""))))
                 .ifPresent(lines::add);
-        List<ReleaseEvent> warnings = soFar.stream()
+        List<ReleaseEvent> warnings = events.stream()
                 .filter(event -> event.kind() == Kind.WARNING
                         || event.kind() == Kind.CHECK_FAILED
                         || event.kind() == Kind.UNREACHABLE)
                 .toList();
         warnings.stream()
-                .skip(Math.max(0, warnings.size() - MOST_WARNINGS))
+                .skip(Math.max(0, warnings.size() - MAX_WARNINGS))
                 .map(event -> Message.of(
                         "briefing.warning",
                         "warned of, in {0}: {1}",
                         event.cluster().orElse(""),
-                        bounded(event.message())))
+                        truncated(event.message())))
                 .forEach(lines::add);
         return lines;
     }
 
-    private static Optional<ReleaseEvent> last(List<ReleaseEvent> soFar, Kind kind, Optional<String> cluster) {
-        return soFar.stream()
+    private static Optional<ReleaseEvent> last(List<ReleaseEvent> events, Kind kind, Optional<String> cluster) {
+        return events.stream()
                 .filter(event -> event.kind() == kind
                         && (cluster.isEmpty() || event.cluster().equals(cluster)))
                 .reduce((before, next) -> next);
     }
 
     /** Appends the time between the {@code begin} and {@code end} events to the line, if it is known. */
-    private static Message after(List<ReleaseEvent> soFar, Kind begin, ReleaseEvent end, Message line) {
-        return soFar.stream()
+    private static Message withDuration(List<ReleaseEvent> events, Kind begin, ReleaseEvent end, Message line) {
+        return events.stream()
                 .filter(event -> event.kind() == begin
                         && event.cluster().equals(end.cluster())
                         && event.batch() == end.batch()
@@ -202,9 +206,11 @@ public final class ApprovalSummary {
                 .orElse(line);
     }
 
-    private static Message bounded(Object value) {
+    private static Message truncated(Object value) {
         String text = value.toString();
-        return text.length() <= LONGEST ? Message.from(value) : Message.plain(text.substring(0, LONGEST) + "…");
+        return text.length() <= MAX_LINE_LENGTH
+                ? Message.from(value)
+                : Message.plain(text.substring(0, MAX_LINE_LENGTH) + "…");
     }
 
     private static Message indented(Object line) {
@@ -213,17 +219,17 @@ public final class ApprovalSummary {
 
     /** The changes in the pod template. */
     static List<Message> changes(List<Message> changes) {
-        return first(Message.of("briefing.changes", "new in the pods:"), changes, MOST_CHANGES);
+        return section(Message.of("briefing.changes", "new in the pods:"), changes, MAX_CHANGES);
     }
 
-    private static List<Message> first(Message title, List<Message> changes, int most) {
+    private static List<Message> section(Message title, List<Message> changes, int limit) {
         List<Message> lines = new ArrayList<>();
         if (!changes.isEmpty()) {
             lines.add(title);
-            changes.stream().limit(most).forEach(change -> lines.add(indented(change)));
+            changes.stream().limit(limit).forEach(change -> lines.add(indented(change)));
         }
-        if (changes.size() > most) {
-            lines.add(indented(Message.of("briefing.more", "and {0} more", changes.size() - most)));
+        if (changes.size() > limit) {
+            lines.add(indented(Message.of("briefing.more", "and {0} more", changes.size() - limit)));
         }
         return lines;
     }
@@ -234,21 +240,21 @@ public final class ApprovalSummary {
             return List.of();
         }
         String authors = commits.stream().map(Commit::author).distinct().collect(Collectors.joining(", "));
-        return first(
+        return section(
                 commits.size() == 1
                         ? Message.of(
                                 "briefing.commit",
                                 "1 commit since the last run that succeeded, by {0}:",
-                                bounded(authors))
+                                truncated(authors))
                         : Message.of(
                                 "briefing.commits",
                                 "{0} commits since the last run that succeeded, by {1}:",
                                 commits.size(),
-                                bounded(authors)),
+                                truncated(authors)),
                 commits.stream()
                         .map(commit ->
-                                Message.plain(commit.id() + " " + commit.author() + ": " + bounded(commit.message())))
+                                Message.plain(commit.id() + " " + commit.author() + ": " + truncated(commit.message())))
                         .toList(),
-                MOST_COMMITS);
+                MAX_COMMITS);
     }
 }

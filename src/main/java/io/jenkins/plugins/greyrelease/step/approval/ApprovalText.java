@@ -20,7 +20,7 @@ final class ApprovalText {
     private ApprovalText() {}
 
     /** The first line of the log. */
-    static String begins(Approval approval, ManualApprovalArgs args) {
+    static String startLine(Approval approval, ManualApprovalArgs args) {
         ApprovalRules rules = approval.rules();
         List<String> parts = new ArrayList<>();
         parts.add("waiting for " + (rules.quorum() == 1 ? "approval" : rules.quorum() + " approvals") + ": "
@@ -33,7 +33,7 @@ final class ApprovalText {
             parts.add("not by who has to do with the change");
         }
         args.timeout().ifPresent(after -> parts.add("at most " + Durations.shown(after)));
-        rules.window().ifPresent(window -> parts.add("goes on in the release window " + window.words()));
+        rules.window().ifPresent(window -> parts.add("goes on in the release window " + window.describe()));
         return String.join("; ", parts);
     }
 
@@ -59,8 +59,8 @@ final class ApprovalText {
 
     /** The details that voters see below the question. */
     static List<Message> briefing(Approval approval, ManualApprovalArgs args, List<Message> briefing) {
-        List<Message> asked = lines(approval);
-        List<Message> lines = new ArrayList<>(asked.subList(1, asked.size()));
+        List<Message> messageLines = lines(approval);
+        List<Message> lines = new ArrayList<>(messageLines.subList(1, messageLines.size()));
         if (approval.ballot().ofRelease()) {
             lines.add(approval.ballot().message());
         }
@@ -70,14 +70,14 @@ final class ApprovalText {
                         "briefing.ticket",
                         "or, when its comment shows {0}, in the ticket: {1}",
                         approval.code(),
-                        ticket.how())));
+                        ticket.instructions())));
         return lines;
     }
 
     /** The log line that reminds approvers of missing votes. */
     static String reminder(Approval approval, Instant now) {
         return "still waiting for approval after " + Durations.shown(minutes(approval.asked(), now)) + ": "
-                + approval.message() + " (" + approval.words()
+                + approval.message() + " (" + approval.describe()
                 + approval.deadline()
                         .map(end -> ", " + Durations.shown(minutes(now, end)) + " left")
                         .orElse("")
@@ -97,7 +97,7 @@ final class ApprovalText {
             result.put("at", "");
             result.put("comment", "");
         } else {
-            said(result, votes.get(votes.size() - 1));
+            putVote(result, votes.get(votes.size() - 1));
         }
         result.put("approved", approval.outcome() instanceof ApprovalOutcome.Approved);
         result.put("outcome", approval.outcome().name());
@@ -112,14 +112,14 @@ final class ApprovalText {
 
     private static Map<String, Object> vote(RecordedVote cast) {
         Map<String, Object> vote = new LinkedHashMap<>();
-        said(vote, cast.vote());
+        putVote(vote, cast.vote());
         vote.put("from", cast.vote().from());
-        vote.put("counts", cast.refused().isEmpty());
-        vote.put("reason", cast.refused().orElse(""));
+        vote.put("counts", cast.objectionText().isEmpty());
+        vote.put("reason", cast.objectionText().orElse(""));
         return vote;
     }
 
-    private static void said(Map<String, Object> map, Vote vote) {
+    private static void putVote(Map<String, Object> map, Vote vote) {
         map.put("approved", vote.yes());
         map.put("by", vote.person());
         map.put("at", vote.at().toString());

@@ -22,10 +22,10 @@ public final class ApprovalTickets {
     }
 
     /** Returns an error message if the arguments name a ticket that cannot be used. */
-    public static Optional<String> objection(ManualApprovalArgs args, ExternalServices services) {
+    public static Optional<String> validate(ManualApprovalArgs args, ExternalServices services) {
         return args.ticket()
                 .filter(ticket -> services.jira().isEmpty())
-                .map(ticket ->
-                        "no Jira is configured; give its address and credentials (" + ExternalServices.WHERE + ")");
+                .map(ticket -> "no Jira is configured; give its address and credentials ("
+                        + ExternalServices.CONFIG_LOCATION + ")");
     }
 }

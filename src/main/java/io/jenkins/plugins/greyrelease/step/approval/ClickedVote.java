@@ -42,41 +42,41 @@ public final class ClickedVote {
      *
      * @param accounts maps Slack account IDs to local user IDs
      */
-    public static void tell(
+    public static void submit(
             SlackClick click,
             Map<String, String> accounts,
             VoteSource.Taker taker,
-            ApproverDirectory people,
+            ApproverDirectory directory,
             Instant now) {
-        Approval asked = taker.approval();
+        Approval approval = taker.approval();
         String person = accounts.getOrDefault(click.user(), "");
-        String who = new Account(click.user(), "", click.name()).words();
-        Message words = click.yes()
+        String who = new Account(click.user(), "", click.name()).describe();
+        Message description = click.yes()
                 ? Message.of("approval.slack-yes", "{0} said yes in Slack", who)
                 : Message.of("approval.slack-no", "{0} said no in Slack", who);
         Optional<String> known =
-                person.isEmpty() ? Optional.empty() : people.known(new Account(person, "", click.name()));
-        if (!asked.code().equals(click.target().ballot().code())) {
+                person.isEmpty() ? Optional.empty() : directory.known(new Account(person, "", click.name()));
+        if (!approval.code().equals(click.target().ballot().code())) {
             taker.note(Approval.notCounted(
-                    words,
+                    description,
                     Message.of(
                             "approval.slack-outdated", "the question has changed since; vote on the newest message")));
         } else if (person.isEmpty()) {
             taker.note(Approval.notCounted(
-                    words,
+                    description,
                     Message.of(
                             "approval.slack-unmapped",
                             "it is not known who that is here; 'accounts' of the notification can say it, as {0}",
                             click.user() + "=…")));
         } else if (known.isEmpty()) {
             taker.note(Approval.notCounted(
-                    words,
+                    description,
                     Message.of(
                             "approval.slack-unknown",
                             "'accounts' of the notification says that this is {0}, whom nobody knows here",
                             person)));
         } else {
-            taker.vote(new Vote(known.get(), click.yes(), now, "", Vote.SLACK_CLICK + click.id(), asked.ballot()));
+            taker.vote(new Vote(known.get(), click.yes(), now, "", Vote.SLACK_CLICK + click.id(), approval.ballot()));
         }
     }
 }

@@ -174,11 +174,11 @@ public record ManualApprovalArgs(
     private static Map<String, String> delegates(Argument argument) {
         Map<String, String> delegates = new LinkedHashMap<>();
         for (String each : argument.texts()) {
-            String[] two = each.split(":", -1);
-            if (two.length != 2 || two[0].isBlank() || two[1].isBlank()) {
+            String[] pair = each.split(":", -1);
+            if (pair.length != 2 || pair[0].isBlank() || pair[1].isBlank()) {
                 argument.bad("must be pairs such as 'alice:bob' (bob votes if alice does not)");
-            } else if (delegates.putIfAbsent(two[0].strip(), two[1].strip()) != null) {
-                argument.bad(two[0].strip() + " has two of them");
+            } else if (delegates.putIfAbsent(pair[0].strip(), pair[1].strip()) != null) {
+                argument.bad(pair[0].strip() + " has two of them");
             }
         }
         return delegates;

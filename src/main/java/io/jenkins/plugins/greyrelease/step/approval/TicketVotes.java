@@ -43,44 +43,47 @@ public record TicketVotes(String issue, List<String> approved, List<String> decl
      * @param accounts see {@link ExternalServices#accounts}
      * @param now the current time by the local clock
      */
-    record Look(Approval asked, Instant since, JiraUser own, Map<String, String> accounts, Instant now) {}
+    record Look(Approval approval, Instant since, JiraUser ownAccount, Map<String, String> accounts, Instant now) {}
 
     /** Submits the votes in the ticket's history. Idempotent, because votes that were already submitted are ignored. */
-    void tell(TicketHistory history, Look look, VoteSource.Taker taker, ApproverDirectory people) {
+    void submitVotes(TicketHistory history, Look context, VoteSource.Taker taker, ApproverDirectory directory) {
         List<StatusChange> changes = history.changes();
         for (int i = 0; i < changes.size(); i++) {
             StatusChange change = changes.get(i);
-            boolean yes = is(change.to(), approved);
-            if (!yes && !is(change.to(), declined)) {
+            boolean yes = matchesAny(change.to(), approved);
+            if (!yes && !matchesAny(change.to(), declined)) {
                 continue;
             }
-            Optional<StatusChange> away = changes.stream()
+            Optional<StatusChange> reverted = changes.stream()
                     .skip(i + 1L)
-                    .filter(later -> !is(later.to(), approved))
+                    .filter(later -> !matchesAny(later.to(), approved))
                     .findFirst();
-            if (!change.at().isAfter(look.since())) {
+            if (!change.at().isAfter(context.since())) {
                 if (i == changes.size() - 1) {
-                    taker.note(Message.plain(words(change) + " on " + change.at() + ", before it showed "
-                            + look.asked().code() + ": that does not count; who wants to vote there moves it again"));
+                    taker.note(Message.plain(describe(change) + " on " + change.at() + ", before it showed "
+                            + context.approval().code()
+                            + ": that does not count; who wants to vote there moves it again"));
                 }
-            } else if (yes && away.isPresent()) {
-                taker.takenBack(
+            } else if (yes && reverted.isPresent()) {
+                taker.withdrawn(
                         from(change),
-                        account(away.get().by()).words() + " moved it to '"
-                                + away.get().to() + "'");
+                        account(reverted.get().by()).describe() + " moved it to '"
+                                + reverted.get().to() + "'");
             } else {
-                vote(change, yes, look, taker, people);
+                vote(change, yes, context, taker, directory);
             }
         }
     }
 
-    private void vote(StatusChange change, boolean yes, Look look, VoteSource.Taker taker, ApproverDirectory people) {
-        if (change.by().id().equals(look.own().id())) {
+    private void vote(
+            StatusChange change, boolean yes, Look context, VoteSource.Taker taker, ApproverDirectory directory) {
+        if (change.by().id().equals(context.ownAccount().id())) {
             taker.note(Approval.notCounted(
-                    words(change), Message.of("approval.ticket-own-account", "it is the account that this run uses")));
+                    describe(change),
+                    Message.of("approval.ticket-own-account", "it is the account that this run uses")));
             return;
         }
-        Optional<String> person = people.known(here(change.by(), look.accounts()));
+        Optional<String> person = directory.known(localAccount(change.by(), context.accounts()));
         Optional<String> counted = taker.approval().votes().stream()
                 .filter(vote -> vote.from().equals(from(change)))
                 .map(Vote::person)
@@ -88,28 +91,28 @@ public record TicketVotes(String issue, List<String> approved, List<String> decl
         if (person.isEmpty()) {
             if (counted.isEmpty()) {
                 taker.note(Approval.notCounted(
-                        words(change),
+                        describe(change),
                         Message.of(
                                 "approval.ticket-unmapped",
                                 "it is not known who that is here; 'accounts' of jira can say it, as {0}",
-                                key(change.by()) + "=… (" + ExternalServices.WHERE + ")")));
+                                key(change.by()) + "=… (" + ExternalServices.CONFIG_LOCATION + ")")));
             }
             return;
         }
         // One status change is one vote, even if its account has since been mapped to another user.
-        counted.filter(before -> !people.key(before).equals(people.key(person.get())))
-                .ifPresent(before -> taker.takenBack(
-                        from(change), account(change.by()).words() + " is " + person.get() + " here by now"));
+        counted.filter(before -> !directory.key(before).equals(directory.key(person.get())))
+                .ifPresent(before -> taker.withdrawn(
+                        from(change), account(change.by()).describe() + " is " + person.get() + " here by now"));
         // Jira's clock may be ahead of the local clock.
-        Instant at = change.at().isAfter(look.now()) ? look.now() : change.at();
-        taker.vote(
-                new Vote(person.get(), yes, at, "", from(change), look.asked().ballot()));
+        Instant at = change.at().isAfter(context.now()) ? context.now() : change.at();
+        taker.vote(new Vote(
+                person.get(), yes, at, "", from(change), context.approval().ballot()));
     }
 
     /** Returns the local account that an administrator mapped the user to, or else the account as Jira reports it. */
-    private static Account here(JiraUser user, Map<String, String> accounts) {
+    private static Account localAccount(JiraUser user, Map<String, String> accounts) {
         String person = accounts.get(key(user));
-        return person == null ? account(user) : new Account(person, "", user.shown());
+        return person == null ? account(user) : new Account(person, "", user.displayName());
     }
 
     /**
@@ -120,11 +123,11 @@ public record TicketVotes(String issue, List<String> approved, List<String> decl
         return user.name().isEmpty() ? user.id() : user.name();
     }
 
-    private Message words(StatusChange change) {
+    private Message describe(StatusChange change) {
         return Message.of(
                 "approval.ticket-moved",
                 "{0} moved {1} to '{2}' (change {3})",
-                account(change.by()).words(),
+                account(change.by()).describe(),
                 issue,
                 change.to(),
                 change.id());
@@ -135,15 +138,15 @@ public record TicketVotes(String issue, List<String> approved, List<String> decl
     }
 
     private static Account account(JiraUser user) {
-        return new Account(user.name(), user.email(), user.shown());
+        return new Account(user.name(), user.email(), user.displayName());
     }
 
-    private static boolean is(String status, List<String> names) {
+    private static boolean matchesAny(String status, List<String> names) {
         return names.stream().anyMatch(status::equalsIgnoreCase);
     }
 
     /** Explains how to vote in the ticket. */
-    String how() {
+    String instructions() {
         String no = declined.isEmpty() ? "" : ", to say no to '" + String.join("' or '", declined) + "'";
         return "to say yes move " + issue + " to '" + String.join("' or '", approved) + "'" + no;
     }

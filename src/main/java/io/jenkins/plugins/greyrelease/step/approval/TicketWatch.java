@@ -27,23 +27,23 @@ import java.util.function.Supplier;
  * run on the host's vote-counting executor.
  */
 final class TicketWatch implements VoteSource.Watch {
-    private static final Duration FIRST = Duration.ofSeconds(10);
-    private static final Duration LONGEST = Duration.ofMinutes(2);
-    private static final int LONGEST_LINE = 3_000;
+    private static final Duration INITIAL_POLL_INTERVAL = Duration.ofSeconds(10);
+    private static final Duration MAX_POLL_INTERVAL = Duration.ofMinutes(2);
+    private static final int MAX_LINE_LENGTH = 3_000;
 
-    private final Place place;
+    private final Place context;
     private final ApprovalHost host;
     private final VoteSource.Taker taker;
     private final SerialExecutor serial;
     private final Executor counting;
     private final Backoff backoff;
     private Boolean cloud;
-    private JiraUser own;
-    private Timer next;
-    private boolean looking;
-    private boolean again;
-    private String trouble = "";
-    private volatile boolean over;
+    private JiraUser ownAccount;
+    private Timer nextPoll;
+    private boolean polling;
+    private boolean pollAgain;
+    private String lastError = "";
+    private volatile boolean ended;
 
     /**
      * The ticket and the services needed to read it.
@@ -54,17 +54,18 @@ final class TicketWatch implements VoteSource.Watch {
         Jira jira() {
             return services.get()
                     .jira()
-                    .orElseThrow(() -> new JiraException("no Jira is configured (" + ExternalServices.WHERE + ")"));
+                    .orElseThrow(() ->
+                            new JiraException("no Jira is configured (" + ExternalServices.CONFIG_LOCATION + ")"));
         }
     }
 
-    private TicketWatch(Place place, ApprovalHost host, VoteSource.Taker taker) {
-        this.place = place;
+    private TicketWatch(Place context, ApprovalHost host, VoteSource.Taker taker) {
+        this.context = context;
         this.host = host;
         this.taker = taker;
         this.serial = new SerialExecutor(host.scheduler(), this::failed);
-        this.counting = host.counting();
-        this.backoff = new Backoff(place.ids(), FIRST, LONGEST);
+        this.counting = host.countingExecutor();
+        this.backoff = new Backoff(context.ids(), INITIAL_POLL_INTERVAL, MAX_POLL_INTERVAL);
     }
 
     /**
@@ -77,9 +78,9 @@ final class TicketWatch implements VoteSource.Watch {
         return args
                 .ticket()
                 .map(votes -> new Place(services, run, ids, votes))
-                .<VoteSource>map(place -> taker -> {
-                    TicketWatch watch = new TicketWatch(place, host, taker);
-                    watch.serial.execute(watch::look);
+                .<VoteSource>map(context -> taker -> {
+                    TicketWatch watch = new TicketWatch(context, host, taker);
+                    watch.serial.execute(watch::poll);
                     return watch;
                 })
                 .stream()
@@ -89,28 +90,29 @@ final class TicketWatch implements VoteSource.Watch {
     @Override
     public void changed() {
         serial.execute(() -> {
-            again = true;
+            pollAgain = true;
             backoff.reset();
-            if (next != null) {
-                next.cancel();
+            if (nextPoll != null) {
+                nextPoll.cancel();
             }
-            look();
+            poll();
         });
     }
 
     @Override
     public void end(Approval closed) {
-        over = true;
+        ended = true;
         serial.execute(() -> {
-            if (next != null) {
-                next.cancel();
+            if (nextPoll != null) {
+                nextPoll.cancel();
             }
             // The question was posted on the ticket, so post the result too.
             if (cloud != null && closed.shown().containsKey(issue())) {
                 CompletableFuture.completedFuture(null)
-                        .thenCompose(now -> say("[" + closed.code() + "] " + closed.words()))
+                        .thenCompose(now -> postComment("[" + closed.code() + "] " + closed.describe()))
                         .exceptionally(failure -> {
-                            host.log(issue() + " got no comment on how the approval ended: " + Causes.words(failure));
+                            host.log(
+                                    issue() + " got no comment on how the approval ended: " + Causes.describe(failure));
                             return null;
                         });
             }
@@ -118,102 +120,104 @@ final class TicketWatch implements VoteSource.Watch {
     }
 
     private String issue() {
-        return place.votes().issue();
+        return context.votes().issue();
     }
 
-    private void look() {
-        if (looking || over) {
+    private void poll() {
+        if (polling || ended) {
             return;
         }
-        looking = true;
-        again = false;
-        Approval asked = taker.approval();
+        polling = true;
+        pollAgain = false;
+        Approval approval = taker.approval();
         CompletableFuture.completedFuture(null)
-                .thenCompose(now -> known())
-                .thenCompose(known -> seen(asked))
-                .thenCompose(since ->
-                        place.jira().history(cloud, issue()).thenCompose(history -> counted(history, asked, since)))
-                .whenComplete((done, failure) -> serial.execute(() -> looked(failure)));
+                .thenCompose(now -> loadAccount())
+                .thenCompose(known -> ensurePosted(approval))
+                .thenCompose(since -> context.jira()
+                        .history(cloud, issue())
+                        .thenCompose(history -> countVotes(history, approval, since)))
+                .whenComplete((done, failure) -> serial.execute(() -> onPolled(failure)));
     }
 
-    private CompletableFuture<Void> counted(TicketHistory history, Approval asked, Instant since) {
+    private CompletableFuture<Void> countVotes(TicketHistory history, Approval approval, Instant since) {
         return CompletableFuture.runAsync(
-                () -> place.votes()
-                        .tell(
+                () -> context.votes()
+                        .submitVotes(
                                 history,
                                 new TicketVotes.Look(
-                                        asked,
+                                        approval,
                                         since,
-                                        own,
-                                        place.services().get().accounts(),
+                                        ownAccount,
+                                        context.services().get().accounts(),
                                         host.scheduler().now()),
                                 taker,
-                                host.people()),
+                                host.directory()),
                 counting);
     }
 
-    private CompletableFuture<Void> known() {
-        if (own != null) {
+    private CompletableFuture<Void> loadAccount() {
+        if (ownAccount != null) {
             return CompletableFuture.completedFuture(null);
         }
-        return place.jira().isCloud().thenCompose(is -> place.jira()
-                .myself(is)
+        return context.jira().isCloud().thenCompose(isCloud -> context.jira()
+                .myself(isCloud)
                 .thenAcceptAsync(
                         me -> {
-                            cloud = is;
-                            own = me;
+                            cloud = isCloud;
+                            ownAccount = me;
                         },
                         serial));
     }
 
     /** Returns when the question was posted on the ticket, and posts it first if necessary. */
-    private CompletableFuture<Instant> seen(Approval asked) {
-        Instant since = asked.shown().get(issue());
+    private CompletableFuture<Instant> ensurePosted(Approval approval) {
+        Instant since = approval.shown().get(issue());
         if (since != null) {
             return CompletableFuture.completedFuture(since);
         }
-        return say(line(asked)).thenApply(at -> {
-            taker.seen(asked.ballot(), issue(), at);
+        return postComment(line(approval)).thenApply(at -> {
+            taker.seen(approval.ballot(), issue(), at);
             return at;
         });
     }
 
-    private String line(Approval asked) {
-        StringBuilder line = new StringBuilder("[" + asked.code() + "] waits for approval: " + asked.message());
-        if (asked.ballot().ofRelease()) {
-            line.append("; ").append(asked.ballot().words());
+    private String line(Approval approval) {
+        StringBuilder line = new StringBuilder("[" + approval.code() + "] waits for approval: " + approval.message());
+        if (approval.ballot().ofRelease()) {
+            line.append("; ").append(approval.ballot().describe());
         }
         host.briefing().forEach(each -> line.append("; ").append(each.text().strip()));
-        line.setLength(Math.min(line.length(), LONGEST_LINE));
-        return line + ". From now on, " + place.votes().how() + "; earlier changes do not count.";
+        line.setLength(Math.min(line.length(), MAX_LINE_LENGTH));
+        return line + ". From now on, " + context.votes().instructions() + "; earlier changes do not count.";
     }
 
-    private CompletableFuture<Instant> say(String text) {
-        return place.jira().tell(cloud, issue(), place.run().id(), place.run().url(), text);
+    private CompletableFuture<Instant> postComment(String text) {
+        return context.jira()
+                .appendComment(cloud, issue(), context.run().id(), context.run().url(), text);
     }
 
-    private void looked(Throwable failure) {
-        looking = false;
-        if (over) {
+    private void onPolled(Throwable failure) {
+        polling = false;
+        if (ended) {
             return;
         }
         if (failure != null) {
             failed(failure);
-        } else if (!trouble.isEmpty()) {
-            trouble = "";
+        } else if (!lastError.isEmpty()) {
+            lastError = "";
             host.log(issue() + " is looked at again for votes");
         }
-        if (again) {
-            look();
+        if (pollAgain) {
+            poll();
         } else {
-            next = host.scheduler().after(backoff.next(), () -> serial.execute(this::look));
+            nextPoll = host.scheduler().after(backoff.next(), () -> serial.execute(this::poll));
         }
     }
 
     private void failed(Throwable failure) {
-        String now = Causes.words(failure);
-        if (!now.equals(trouble)) {
-            trouble = now;
+        String now = Causes.describe(failure);
+        if (!now.equals(lastError)) {
+            lastError = now;
             host.log("votes of " + issue() + " cannot be seen now, and it is asked again: " + now);
         }
     }

@@ -42,7 +42,7 @@ public interface VoteSource {
          *
          * @param from see {@link Vote#from}
          */
-        void takenBack(String from, String why);
+        void withdrawn(String from, String reason);
 
         /** Adds a line to the record and the log, once. */
         void note(Message text);

@@ -22,9 +22,9 @@ public final class AdvisedPatch {
     /** The key in {@code canaryBatch(patch: [capacityAdvice: …])}. Its value holds the step's arguments. */
     public static final String KEY = "capacityAdvice";
 
-    private static final String KEPT = "advised";
+    private static final String PATCH_KEY = "advised";
     /** Absent for steps that an earlier plugin version started. */
-    private static final String KEPT_BASIS = "advisedFor";
+    private static final String BASIS_KEY = "advisedFor";
 
     private AdvisedPatch() {}
 
@@ -37,18 +37,18 @@ public final class AdvisedPatch {
      */
     public static CompletableFuture<TemplatePatch> of(
             StepEnvironment host, CapacityAdviceArgs args, List<String> clusters) {
-        Optional<String> kept = host.kept(KEPT);
-        if (kept.isPresent()) {
+        Optional<String> stored = host.kept(PATCH_KEY);
+        if (stored.isPresent()) {
             List<String> basis =
-                    host.kept(KEPT_BASIS).map(text -> List.of(text.split(" "))).orElse(List.of());
-            return CompletableFuture.completedFuture(patch(kept.get(), basis));
+                    host.kept(BASIS_KEY).map(text -> List.of(text.split(" "))).orElse(List.of());
+            return CompletableFuture.completedFuture(patch(stored.get(), basis));
         }
         return advised(host, args, clusters).thenCompose(advice -> {
             CapacityTable.changes(List.of(advice)).forEach(host::log);
             String json = json(advice);
             List<String> basis = advice.basis().sizings();
-            return host.keep(KEPT_BASIS, String.join(" ", basis))
-                    .thenCompose(done -> host.keep(KEPT, json))
+            return host.keep(BASIS_KEY, String.join(" ", basis))
+                    .thenCompose(done -> host.keep(PATCH_KEY, json))
                     .thenApply(done -> patch(json, basis));
         });
     }
@@ -68,14 +68,14 @@ public final class AdvisedPatch {
 
     private static AppAdvice releasable(CapacityReport report, String app) {
         if (!report.missing().isEmpty()) {
-            StringBuilder why = new StringBuilder("nobody knows what " + app + " needs in all its clusters");
+            StringBuilder message = new StringBuilder("nobody knows what " + app + " needs in all its clusters");
             report.missing()
-                    .forEach((cluster, words) ->
-                            why.append("\n").append(cluster).append(": ").append(words));
-            throw new UnreachableException(why.toString());
+                    .forEach((cluster, reason) ->
+                            message.append("\n").append(cluster).append(": ").append(reason));
+            throw new UnreachableException(message.toString());
         }
         AppAdvice advice = report.apps().stream()
-                .filter(each -> each.app().words().equals(app))
+                .filter(each -> each.app().describe().equals(app))
                 .findFirst()
                 .orElseThrow(() -> new RefusedException("there is no Deployment " + app + " in the clusters"));
         Optional<String> obstacle = obstacle(advice, app);

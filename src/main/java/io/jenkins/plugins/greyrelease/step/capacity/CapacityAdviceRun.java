@@ -43,11 +43,11 @@ final class CapacityAdviceRun extends AbstractTask {
 
     @Override
     public CompletableFuture<StepOutcome> start() {
-        survey(host, args, this::now)
+        survey(host, args, this::updateStatus)
                 .of(members, Week.until(host.scheduler().now()), args.zone())
                 .thenCompose(report -> isEmptyNamespace(report)
                         ? CompletableFuture.<StepOutcome>failedFuture(UnknownAppException.inNamespace(args.namespace()))
-                        : written(report).thenApply(done -> ended(report)))
+                        : writeReports(report).thenApply(done -> ended(report)))
                 .whenComplete((end, failure) -> {
                     if (failure == null) {
                         outcome.complete(end);
@@ -65,11 +65,11 @@ final class CapacityAdviceRun extends AbstractTask {
             servers = MetricServers.prometheus(host.services().metrics(), args.source());
         } catch (IllegalStateException e) {
             boolean none = host.services().metrics().isEmpty();
-            throw new RefusedException(e.getMessage() + (none ? " (" + ExternalServices.WHERE + ")" : ""));
+            throw new RefusedException(e.getMessage() + (none ? " (" + ExternalServices.CONFIG_LOCATION + ")" : ""));
         }
         return new CapacitySurvey(
                 host.fleet(),
-                member -> telling(servers.of(member.name(), member.spec().idc()), host),
+                member -> loggingRetries(servers.of(member.name(), member.spec().idc()), host),
                 args.clusterLabel(),
                 Optional.of(args.namespace()).filter(name -> !name.isEmpty()),
                 args.app().isPresent(),
@@ -77,12 +77,13 @@ final class CapacityAdviceRun extends AbstractTask {
     }
 
     /** Logs retries, because a slow server is retried for minutes and the step would appear to hang. */
-    private static MetricServer telling(MetricServer server, StepEnvironment host) {
+    private static MetricServer loggingRetries(MetricServer server, StepEnvironment host) {
         return new MetricServer(
                 server.url(),
                 server.login(),
                 server.caller()
-                        .telling(why -> host.log(server.caller().system() + ": " + why + "; it is asked again")));
+                        .telling(message ->
+                                host.log(server.caller().system() + ": " + message + "; it is asked again")));
     }
 
     private boolean isEmptyNamespace(CapacityReport report) {
@@ -91,14 +92,14 @@ final class CapacityAdviceRun extends AbstractTask {
                 && report.missing().isEmpty();
     }
 
-    private void now(String what) {
+    private void updateStatus(String activity) {
         if (outcome.isDone()) {
             throw new CancellationException("stopped");
         }
-        status = what;
+        status = activity;
     }
 
-    private CompletableFuture<Void> written(CapacityReport report) {
+    private CompletableFuture<Void> writeReports(CapacityReport report) {
         CompletableFuture<Void> written = CompletableFuture.completedFuture(null);
         for (String file : args.files()) {
             written = written.thenCompose(before ->
@@ -120,13 +121,13 @@ final class CapacityAdviceRun extends AbstractTask {
             return new StepOutcome(Status.SUCCESS, "", result);
         }
         boolean nothing = report.clusters().isEmpty();
-        StringBuilder why = new StringBuilder(nothing ? "no cluster could be read" : "some clusters are missing");
+        StringBuilder message = new StringBuilder(nothing ? "no cluster could be read" : "some clusters are missing");
         report.missing()
-                .forEach((cluster, words) ->
-                        why.append("\n").append(cluster).append(": ").append(words));
+                .forEach((cluster, reason) ->
+                        message.append("\n").append(cluster).append(": ").append(reason));
         return nothing
-                ? new StepOutcome(Status.OPEN, why.toString(), result)
-                : StepOutcome.partial(why.toString(), result);
+                ? new StepOutcome(Status.OPEN, message.toString(), result)
+                : StepOutcome.partial(message.toString(), result);
     }
 
     private static Map<String, Object> map(AppAdvice app) {

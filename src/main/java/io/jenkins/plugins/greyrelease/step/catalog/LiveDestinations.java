@@ -25,25 +25,26 @@ import java.util.stream.Collectors;
  */
 public final class LiveDestinations {
     private final TrustingClients clients;
-    private final Function<String, ServiceLogin> logins;
+    private final Function<String, ServiceLogin> credentialsLookup;
     private final Function<String, String> secrets;
     private final Extensions extensions;
 
     /**
      * @param builders supplies HTTP client builders with the proxy configured
-     * @param logins looks up credentials by ID; may throw an {@link IllegalStateException} with a user-facing message
+     * @param credentialsLookup looks up credentials by ID; may throw an {@link IllegalStateException} with a
+     *     user-facing message
      * @param secrets looks up signing secrets by ID, and may throw in the same way
      * @param extensions provides the notification formats
      */
     public LiveDestinations(
             Supplier<HttpClient.Builder> builders,
-            Function<String, ServiceLogin> logins,
+            Function<String, ServiceLogin> credentialsLookup,
             Function<String, String> secrets,
             Scheduler scheduler,
             Ids ids,
             Extensions extensions) {
         this.clients = new TrustingClients(builders, scheduler, ids);
-        this.logins = logins;
+        this.credentialsLookup = credentialsLookup;
         this.secrets = secrets;
         this.extensions = extensions;
     }
@@ -51,11 +52,11 @@ public final class LiveDestinations {
     /**
      * Returns the currently configured destinations.
      *
-     * @param byWay other settings that connections depend on, such as a proxy; all clients are recreated when this
-     *     value changes
+     * @param connectionSettings other settings that connections depend on, such as a proxy; all clients are recreated
+     *     when this value changes
      */
-    public List<Destination> of(FleetSpec fleet, Object byWay) {
-        clients.forgotten(byWay);
+    public List<Destination> of(FleetSpec fleet, Object connectionSettings) {
+        clients.clearIfChanged(connectionSettings);
         return fleet.notifications().stream().map(this::of).toList();
     }
 
@@ -66,9 +67,9 @@ public final class LiveDestinations {
                 URI.create(spec.url()),
                 () -> extensions.named(NoticeForm.class, spec.form()),
                 () -> spec.signedWith().map(secrets).orElse(""),
-                () -> credentials.map(logins).orElseGet(ServiceLogin.Anonymous::new),
+                () -> credentials.map(credentialsLookup).orElseGet(ServiceLogin.Anonymous::new),
                 spec.events().stream()
-                        .flatMap(word -> Notice.Kind.of(word).stream())
+                        .flatMap(eventName -> Notice.Kind.of(eventName).stream())
                         .collect(Collectors.toSet()),
                 clients.trusting(spec.caCertificate()));
     }

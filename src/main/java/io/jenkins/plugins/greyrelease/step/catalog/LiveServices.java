@@ -40,26 +40,26 @@ import java.util.stream.Stream;
  */
 public final class LiveServices {
     private final TrustingClients clients;
-    private final Function<String, ServiceLogin> logins;
+    private final Function<String, ServiceLogin> credentialsLookup;
     private final Ids ids;
     private final Extensions extensions;
     private final GateWebhooks deliveries;
-    private final KeyedMutex turns = new KeyedMutex();
+    private final KeyedMutex ticketLocks = new KeyedMutex();
 
     /**
      * @param builders supplies HTTP client builders with the proxy configured
-     * @param logins looks up credentials by ID on each use; may throw an {@link IllegalStateException} with a
-     *     user-facing message
+     * @param credentialsLookup looks up credentials by ID on each use; may throw an {@link IllegalStateException} with
+     *     a user-facing message
      * @param extensions provides the types of metrics source
      */
     public LiveServices(
             Supplier<HttpClient.Builder> builders,
-            Function<String, ServiceLogin> logins,
+            Function<String, ServiceLogin> credentialsLookup,
             Scheduler scheduler,
             Ids ids,
             Extensions extensions) {
         this.clients = new TrustingClients(builders, scheduler, ids);
-        this.logins = logins;
+        this.credentialsLookup = credentialsLookup;
         this.ids = ids;
         this.extensions = extensions;
         this.deliveries = new GateWebhooks(scheduler);
@@ -73,14 +73,16 @@ public final class LiveServices {
     /**
      * Returns the currently configured services.
      *
-     * @param byWay other settings that connections depend on, such as a proxy; all clients are recreated when this
-     *     value changes
+     * @param connectionSettings other settings that connections depend on, such as a proxy; all clients are recreated
+     *     when this value changes
      */
-    public synchronized ExternalServices of(FleetSpec fleet, Object byWay) {
-        clients.forgotten(byWay);
+    public synchronized ExternalServices of(FleetSpec fleet, Object connectionSettings) {
+        clients.clearIfChanged(connectionSettings);
         return new ExternalServices(
                 fleet.sonarqube().map(this::sonarqube),
-                fleet.jira().map(spec -> new Jira(spec.url(), login(spec), client(spec), turns, spec.publicComments())),
+                fleet.jira()
+                        .map(spec ->
+                                new Jira(spec.url(), login(spec), client(spec), ticketLocks, spec.publicComments())),
                 fleet.gitlab().map(spec -> new GitLab(spec.url(), login(spec), client(spec))),
                 metrics(fleet),
                 fleet.cmdb()
@@ -147,7 +149,7 @@ public final class LiveServices {
             if (spec.wrong().isPresent()) {
                 throw spec.wrong().get().failure();
             }
-            return id.map(logins).orElseGet(ServiceLogin.Anonymous::new);
+            return id.map(credentialsLookup).orElseGet(ServiceLogin.Anonymous::new);
         };
     }
 

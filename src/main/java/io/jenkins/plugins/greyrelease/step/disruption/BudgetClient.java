@@ -111,7 +111,7 @@ final class BudgetClient {
     }
 
     /** Tests a repair with a server-side dry run, which covers permissions, quota and webhooks. */
-    CompletableFuture<Void> tryOut(BudgetRepair repair) {
+    CompletableFuture<Void> dryRun(BudgetRepair repair) {
         return repair instanceof BudgetRepair.Remove ? mayDelete(repair.name()) : write(repair, WriteOptions.DRY_RUN);
     }
 
@@ -139,7 +139,7 @@ final class BudgetClient {
     }
 
     private CompletableFuture<Void> mayDelete(String budget) {
-        SelfSubjectAccessReview question = new SelfSubjectAccessReviewBuilder()
+        SelfSubjectAccessReview review = new SelfSubjectAccessReviewBuilder()
                 .withNewSpec()
                 .withNewResourceAttributes()
                 .withNamespace(args.namespace())
@@ -150,10 +150,10 @@ final class BudgetClient {
                 .endResourceAttributes()
                 .endSpec()
                 .build();
-        return cluster.create(Kind.SELF_SUBJECT_ACCESS_REVIEW, question, WriteOptions.FOR_REAL)
-                .thenAccept(answer -> {
-                    if (answer.getStatus() == null
-                            || !Boolean.TRUE.equals(answer.getStatus().getAllowed())) {
+        return cluster.create(Kind.SELF_SUBJECT_ACCESS_REVIEW, review, WriteOptions.FOR_REAL)
+                .thenAccept(response -> {
+                    if (response.getStatus() == null
+                            || !Boolean.TRUE.equals(response.getStatus().getAllowed())) {
                         throw new KubeException(
                                 name(),
                                 "delete " + Kind.PDB.named(budget) + " in " + args.namespace(),

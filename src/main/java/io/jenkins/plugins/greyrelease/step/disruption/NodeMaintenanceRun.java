@@ -29,7 +29,7 @@ final class NodeMaintenanceRun implements RunningTask, MaintenanceHooks {
     /** Longer than the Lease of a dead process lasts. */
     private static final Duration HEAD_START = Duration.ofSeconds(45);
 
-    private final CompletableFuture<Void> turn = new CompletableFuture<>();
+    private final CompletableFuture<Void> mayStart = new CompletableFuture<>();
     private final StepEnvironment host;
     private final String cluster;
     private final Maintenance maintenance;
@@ -49,21 +49,21 @@ final class NodeMaintenanceRun implements RunningTask, MaintenanceHooks {
     public CompletableFuture<StepOutcome> start() {
         Optional<String> before = host.kept(BLOCK);
         if (before.filter(NOT_YET::equals).isPresent()) {
-            host.scheduler().after(HEAD_START, () -> turn.complete(null));
+            host.scheduler().after(HEAD_START, () -> mayStart.complete(null));
         } else {
-            turn.complete(null);
+            mayStart.complete(null);
         }
         if (before.isEmpty()) {
             host.keep(BLOCK, NOT_YET);
         }
-        return turn.thenCompose(now -> maintenance.start())
+        return mayStart.thenCompose(now -> maintenance.start())
                 .thenApply(result -> new StepOutcome(status(result.outcome()), result.reason(), map(result)));
     }
 
     @Override
     public void stop(String by) {
         maintenance.stop(by);
-        turn.complete(null);
+        mayStart.complete(null);
     }
 
     @Override

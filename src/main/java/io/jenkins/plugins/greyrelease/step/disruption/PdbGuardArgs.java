@@ -97,13 +97,14 @@ public record PdbGuardArgs(
     }
 
     private static Set<Flaw> failOn(Argument argument) {
-        List<FailOn> words = argument.choices(List.of(FailOn.values()));
-        if (words.contains(FailOn.NONE) && words.size() > 1) {
+        List<FailOn> choices = argument.choices(List.of(FailOn.values()));
+        if (choices.contains(FailOn.NONE) && choices.size() > 1) {
             argument.bad("'none' goes with no other word");
         }
         Set<Flaw> flaws = EnumSet.noneOf(Flaw.class);
         Arrays.stream(Flaw.values())
-                .filter(flaw -> words.stream().anyMatch(word -> word.name().equals(flaw.name())))
+                .filter(flaw ->
+                        choices.stream().anyMatch(choice -> choice.name().equals(flaw.name())))
                 .forEach(flaws::add);
         return flaws;
     }

@@ -10,29 +10,27 @@ import java.util.Map;
 
 /** The result of {@code pdbGuard}. */
 final class PdbGuardReport {
-    private static final int MOST_SHOWN = 10;
+    private static final int MAX_LINES = 10;
 
     private PdbGuardReport() {}
 
     /** The remaining problems that fail the step, one line each. */
     static List<String> failing(PdbGuardArgs args, Map<String, BudgetReview> reviews) {
         List<String> failing = new ArrayList<>();
-        reviews.forEach((cluster, review) -> left(args, review).stream()
+        reviews.forEach((cluster, review) -> remaining(args, review).stream()
                 .filter(finding -> args.failOn().contains(finding.flaw()))
-                .forEach(finding -> failing.add("cluster " + cluster + ": " + finding.words())));
+                .forEach(finding -> failing.add("cluster " + cluster + ": " + finding.describe())));
         return failing;
     }
 
-    private static List<BudgetFinding> left(PdbGuardArgs args, BudgetReview review) {
+    private static List<BudgetFinding> remaining(PdbGuardArgs args, BudgetReview review) {
         return args.fix() ? review.left() : review.findings();
     }
 
     /** Joins the lines into one message, which is empty if there are none. */
-    static String sentence(List<String> lines) {
-        String shown = String.join("\n", lines.subList(0, Math.min(lines.size(), MOST_SHOWN)));
-        return lines.size() > MOST_SHOWN
-                ? shown + "\nand " + (lines.size() - MOST_SHOWN) + " more, see the log"
-                : shown;
+    static String summary(List<String> lines) {
+        String shown = String.join("\n", lines.subList(0, Math.min(lines.size(), MAX_LINES)));
+        return lines.size() > MAX_LINES ? shown + "\nand " + (lines.size() - MAX_LINES) + " more, see the log" : shown;
     }
 
     /** Builds the step's return value. */
@@ -46,7 +44,7 @@ final class PdbGuardReport {
             cluster.put("changed", List.copyOf(done.getOrDefault(name, List.of())));
             cluster.put(
                     "findings",
-                    left(args, review).stream().map(PdbGuardReport::map).toList());
+                    remaining(args, review).stream().map(PdbGuardReport::map).toList());
             clusters.add(cluster);
         });
         Map<String, Object> map = new LinkedHashMap<>();

@@ -32,9 +32,9 @@ import java.util.function.Function;
  */
 final class PdbGuardRun extends AbstractTask {
     /** The maximum number of attempts if the cluster has changed or a call failed. */
-    private static final int TRIES = 5;
+    private static final int MAX_ATTEMPTS = 5;
 
-    private static final Duration PAUSE = Duration.ofSeconds(2);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
 
     private final PdbGuardArgs args;
     private final List<BudgetClient> clients;
@@ -59,14 +59,14 @@ final class PdbGuardRun extends AbstractTask {
 
     private void read() {
         status = "reads the budgets of " + names();
-        ask(clients, BudgetClient::review, this::found);
+        callAll(clients, BudgetClient::review, this::onReviewed);
     }
 
-    private void found(List<Reply<BudgetClient, BudgetReview>> replies) {
+    private void onReviewed(List<Reply<BudgetClient, BudgetReview>> replies) {
         List<String> problems = problems(replies);
         replies.stream()
                 .filter(reply -> reply.failure() == null)
-                .forEach(reply -> reviews.put(reply.asked().name(), reply.answer()));
+                .forEach(reply -> reviews.put(reply.input().name(), reply.result()));
         reviews.forEach(this::logFindings);
         clients.stream()
                 .filter(client -> !client.remark().isEmpty())
@@ -78,9 +78,9 @@ final class PdbGuardRun extends AbstractTask {
                     Status.REFUSED,
                     UnknownAppException.inNamespace(args.namespace()).getMessage());
         } else if (args.fix()) {
-            tryOut();
+            dryRun();
         } else {
-            judge();
+            reportFindings();
         }
     }
 
@@ -92,20 +92,20 @@ final class PdbGuardRun extends AbstractTask {
                         : review.findings().size() + " found"));
         review.findings()
                 .forEach(finding -> host.log("[" + cluster + "] "
-                        + finding.flaw().name().toLowerCase(Locale.ROOT) + ": " + finding.words()));
+                        + finding.flaw().name().toLowerCase(Locale.ROOT) + ": " + finding.describe()));
     }
 
     /** A repair for one cluster. */
     private record Job(BudgetClient client, BudgetRepair repair) {}
 
-    private void tryOut() {
+    private void dryRun() {
         List<Job> jobs =
                 clients.stream().flatMap(client -> jobs(client).stream()).toList();
         status = "tries out " + jobs.size() + " changes in " + names();
-        ask(jobs, job -> job.client().tryOut(job.repair()), this::triedOut);
+        callAll(jobs, job -> job.client().dryRun(job.repair()), this::onDryRunDone);
     }
 
-    private void triedOut(List<Reply<Job, Void>> replies) {
+    private void onDryRunDone(List<Reply<Job, Void>> replies) {
         List<String> problems = problems(replies);
         if (problems.isEmpty()) {
             fix(clients, 1);
@@ -120,37 +120,37 @@ final class PdbGuardRun extends AbstractTask {
                 .toList();
     }
 
-    private void fix(List<BudgetClient> left, int attempt) {
-        if (left.isEmpty()) {
-            judge();
+    private void fix(List<BudgetClient> remaining, int attempt) {
+        if (remaining.isEmpty()) {
+            reportFindings();
         } else {
-            status = "changes budgets in " + left.get(0).name();
-            fix(left, attempt, jobs(left.get(0)));
+            status = "changes budgets in " + remaining.get(0).name();
+            fix(remaining, attempt, jobs(remaining.get(0)));
         }
     }
 
-    private void fix(List<BudgetClient> left, int attempt, List<Job> jobs) {
+    private void fix(List<BudgetClient> remaining, int attempt, List<Job> jobs) {
         if (jobs.isEmpty()) {
-            fix(left.subList(1, left.size()), 1);
+            fix(remaining.subList(1, remaining.size()), 1);
         } else {
-            ask(List.of(jobs.get(0)), job -> job.client().repair(job.repair()), replies -> {
+            callAll(List.of(jobs.get(0)), job -> job.client().repair(job.repair()), replies -> {
                 if (replies.get(0).failure() == null) {
                     done(jobs.get(0));
-                    fix(left, attempt, jobs.subList(1, jobs.size()));
+                    fix(remaining, attempt, jobs.subList(1, jobs.size()));
                 } else {
-                    retry(left, attempt, replies.get(0).failure());
+                    retry(remaining, attempt, replies.get(0).failure());
                 }
             });
         }
     }
 
     /** After a retryable failure, reads the cluster again and plans new repairs. */
-    private void retry(List<BudgetClient> left, int attempt, Throwable failure) {
-        if (attempt < TRIES && failure instanceof KubeException kube && again(kube)) {
-            host.log("[" + left.get(0).name() + "] looks again: " + kube.getMessage());
-            host.scheduler().after(PAUSE, () -> serial.execute(() -> again(left, attempt + 1)));
+    private void retry(List<BudgetClient> remaining, int attempt, Throwable failure) {
+        if (attempt < MAX_ATTEMPTS && failure instanceof KubeException kube && again(kube)) {
+            host.log("[" + remaining.get(0).name() + "] looks again: " + kube.getMessage());
+            host.scheduler().after(RETRY_INTERVAL, () -> serial.execute(() -> again(remaining, attempt + 1)));
         } else {
-            end(Status.of(failure), failure.getMessage() + "\n" + sofar());
+            end(Status.of(failure), failure.getMessage() + "\n" + describeChanges());
         }
     }
 
@@ -168,18 +168,18 @@ final class PdbGuardRun extends AbstractTask {
         done.computeIfAbsent(cluster, name -> new ArrayList<>()).add(line);
     }
 
-    private void again(List<BudgetClient> left, int attempt) {
-        ask(List.of(left.get(0)), BudgetClient::review, replies -> {
+    private void again(List<BudgetClient> remaining, int attempt) {
+        callAll(List.of(remaining.get(0)), BudgetClient::review, replies -> {
             if (replies.get(0).failure() == null) {
-                reviews.put(left.get(0).name(), replies.get(0).answer());
-                fix(left, attempt);
+                reviews.put(remaining.get(0).name(), replies.get(0).result());
+                fix(remaining, attempt);
             } else {
-                retry(left, attempt, replies.get(0).failure());
+                retry(remaining, attempt, replies.get(0).failure());
             }
         });
     }
 
-    private String sofar() {
+    private String describeChanges() {
         int changes = done.values().stream().mapToInt(List::size).sum();
         return changes == 0
                 ? "nothing was changed"
@@ -187,9 +187,9 @@ final class PdbGuardRun extends AbstractTask {
                         + " made before that; running the step again goes on";
     }
 
-    private void judge() {
+    private void reportFindings() {
         List<String> failing = PdbGuardReport.failing(args, reviews);
-        end(failing.isEmpty() ? Status.SUCCESS : Status.FAILURE, PdbGuardReport.sentence(failing));
+        end(failing.isEmpty() ? Status.SUCCESS : Status.FAILURE, PdbGuardReport.summary(failing));
     }
 
     private void end(Status end, String message) {
@@ -201,18 +201,18 @@ final class PdbGuardRun extends AbstractTask {
     }
 
     /** The result or the failure of a call. */
-    private record Reply<A, T>(A asked, T answer, Throwable failure) {}
+    private record Reply<A, T>(A input, T result, Throwable failure) {}
 
     /** Sends all calls concurrently and continues when all have ended. Sends nothing once the step is stopped. */
-    private <A, T> void ask(List<A> all, Function<A, CompletableFuture<T>> call, Consumer<List<Reply<A, T>>> next) {
+    private <A, T> void callAll(List<A> all, Function<A, CompletableFuture<T>> call, Consumer<List<Reply<A, T>>> next) {
         if (isStopped()) {
             return;
         }
         List<CompletableFuture<Reply<A, T>>> replies = all.stream()
                 .map(each ->
-                        call.apply(each).handle((answer, failure) -> new Reply<>(each, answer, Causes.of(failure))))
+                        call.apply(each).handle((result, failure) -> new Reply<>(each, result, Causes.of(failure))))
                 .toList();
-        Futures.all(replies).thenAccept(came -> serial.execute(() -> next.accept(came)));
+        Futures.all(replies).thenAccept(results -> serial.execute(() -> next.accept(results)));
     }
 
     private static List<String> problems(List<? extends Reply<?, ?>> replies) {
@@ -225,7 +225,7 @@ final class PdbGuardRun extends AbstractTask {
 
     private boolean isStopped() {
         if (stoppedBy != null) {
-            end(Status.ABORTED, "stopped by " + stoppedBy + "; " + sofar());
+            end(Status.ABORTED, "stopped by " + stoppedBy + "; " + describeChanges());
         }
         return stoppedBy != null;
     }

@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 public record ClusterFailoverArgs(
         List<String> from, List<String> to, List<String> namespaces, List<String> apps, FailoverTerms terms)
         implements StepTask {
-    private static final Duration SHORTEST_HOLD = Duration.ofSeconds(10);
+    private static final Duration MIN_HOLD = Duration.ofSeconds(10);
 
     static final Parameter<List<String>> FROM = Parameter.texts("from", "Clusters to leave")
             .required()
@@ -56,7 +56,7 @@ public record ClusterFailoverArgs(
     static final Parameter<Boolean> PARTLY = Parameter.flag("partly", "Move the others if some cannot go")
             .help("Whether the others go if some apps cannot. Without it, nothing moves then.");
     static final Parameter<Duration> HOLD = Parameter.duration("hold", "Run in both clusters for")
-            .byDefault(SHORTEST_HOLD)
+            .byDefault(MIN_HOLD)
             .help("How long an app runs in both clusters before its pods go in the old one: as long as load"
                     + " balancers and DNS need to send its requests to the new pods.");
     static final Parameter<Duration> TIMEOUT = Parameter.duration("timeout", "Timeout")
@@ -106,7 +106,7 @@ public record ClusterFailoverArgs(
                 reader.get(NOTE),
                 reader.get(HOLD),
                 reader.get(TIMEOUT));
-        if (terms.hold().compareTo(SHORTEST_HOLD) < 0) {
+        if (terms.hold().compareTo(MIN_HOLD) < 0) {
             reader.bad(HOLD, "must be 10 seconds or more: gateways learn of new pods some seconds later");
         }
         if (terms.timeout().compareTo(terms.hold()) <= 0) {
@@ -131,19 +131,21 @@ public record ClusterFailoverArgs(
      * @throws RefusedException if a cluster is both source and target, or does not allow the namespaces
      */
     public FailoverScope scope(Fleet fleet) {
-        List<FleetMember> leaving = fleet.select(from);
-        List<FleetMember> going = fleet.select(to);
-        List<String> both =
-                leaving.stream().filter(going::contains).map(FleetMember::name).toList();
+        List<FleetMember> sources = fleet.select(from);
+        List<FleetMember> targets = fleet.select(to);
+        List<String> both = sources.stream()
+                .filter(targets::contains)
+                .map(FleetMember::name)
+                .toList();
         if (!both.isEmpty()) {
             throw new RefusedException("'from' and 'to' both mean " + String.join(", ", both)
                     + "; apps cannot leave a cluster and go there");
         }
         for (String namespace : namespaces) {
-            ClusterChoice.allowing(leaving, namespace);
-            ClusterChoice.allowing(going, namespace);
+            ClusterChoice.allowing(sources, namespace);
+            ClusterChoice.allowing(targets, namespace);
         }
-        return new FailoverScope(leaving, going, namespaces, apps);
+        return new FailoverScope(sources, targets, namespaces, apps);
     }
 
     @Override
@@ -176,6 +178,6 @@ public record ClusterFailoverArgs(
 
     @Override
     public RunningTask run(StepEnvironment host, List<FleetMember> members, TaskRunner.Rules rules) {
-        return new ClusterFailoverRun(host, this, scope(host.fleet()), SiteOffQuestion.ofPeople(host));
+        return new ClusterFailoverRun(host, this, scope(host.fleet()), SiteOffQuestion.byApproval(host));
     }
 }

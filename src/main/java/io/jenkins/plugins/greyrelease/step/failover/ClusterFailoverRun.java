@@ -31,15 +31,15 @@ public final class ClusterFailoverRun implements RunningTask, FailoverHooks {
     private static final String SWITCHED = "switched";
 
     private final StepEnvironment host;
-    private final SiteOffQuestion people;
+    private final SiteOffQuestion siteOffQuestion;
     private final boolean back;
     private final Failover failover;
 
-    /** @param people confirms whether unreachable clusters are shut down */
+    /** @param siteOffQuestion confirms whether unreachable clusters are shut down */
     public ClusterFailoverRun(
-            StepEnvironment host, ClusterFailoverArgs args, FailoverScope scope, SiteOffQuestion people) {
+            StepEnvironment host, ClusterFailoverArgs args, FailoverScope scope, SiteOffQuestion siteOffQuestion) {
         this.host = host;
-        this.people = people;
+        this.siteOffQuestion = siteOffQuestion;
         this.back = args.terms().back();
         this.failover = new Failover(scope, args.terms(), host.registries(), host.scheduler(), host.ids(), this);
     }
@@ -73,15 +73,15 @@ public final class ClusterFailoverRun implements RunningTask, FailoverHooks {
         Set<String> switched =
                 new TreeSet<>(host.kept(SWITCHED).orElse("").lines().toList());
         // After a restart there may be fewer moves, because some have finished.
-        List<String> wanted = moves.stream()
-                .map(move -> move.app().words() + " " + move.giver() + " " + move.receiver())
+        List<String> moveKeys = moves.stream()
+                .map(move -> move.app().describe() + " " + move.giver() + " " + move.receiver())
                 .toList();
-        if (switched.containsAll(wanted)) {
+        if (switched.containsAll(moveKeys)) {
             host.log("the block passed before the restart and is not run again");
             return CompletableFuture.completedFuture("");
         }
         moves.forEach(move -> holdStarts().set(move.app(), Optional.empty()));
-        switched.addAll(wanted);
+        switched.addAll(moveKeys);
         Map<String, String> environment = SwitchEnvironment.of(moves);
         CompletableFuture<Verdict> block =
                 host.block(environment, "requests to " + environment.get(SwitchEnvironment.TO));
@@ -119,12 +119,12 @@ public final class ClusterFailoverRun implements RunningTask, FailoverHooks {
      */
     public static CompletableFuture<String> switched(CompletableFuture<Verdict> run) {
         CompletableFuture<String> answer = run.thenApply(verdict -> {
-            if (verdict instanceof Verdict.Rejected no) {
-                return no.reason();
+            if (verdict instanceof Verdict.Rejected rejected) {
+                return rejected.reason();
             }
             return verdict instanceof Verdict.Aborted stopped ? stopped.reason() : "";
         });
-        answer.whenComplete((said, failure) -> {
+        answer.whenComplete((result, failure) -> {
             if (answer.isCancelled()) {
                 run.cancel(false);
             }
@@ -148,8 +148,8 @@ public final class ClusterFailoverRun implements RunningTask, FailoverHooks {
     }
 
     @Override
-    public CompletableFuture<String> areOff(List<String> silent, String question) {
-        return people.areOff(silent, question);
+    public CompletableFuture<String> areOff(List<String> unreachable, String question) {
+        return siteOffQuestion.areOff(unreachable, question);
     }
 
     private static Status status(Outcome outcome) {
@@ -173,7 +173,7 @@ public final class ClusterFailoverRun implements RunningTask, FailoverHooks {
         map.put(
                 "refused",
                 result.plan().refused().stream()
-                        .map(FailoverPlan.Refusal::words)
+                        .map(FailoverPlan.Refusal::describe)
                         .toList());
         map.put("staying", result.plan().staying());
         map.put("reason", result.reason());
@@ -183,7 +183,7 @@ public final class ClusterFailoverRun implements RunningTask, FailoverHooks {
     /** {@code from} and {@code to} refer to the same clusters as the step's parameters, even when apps move back. */
     private Map<String, Object> map(FailoverPlan.Move move) {
         Map<String, Object> map = new LinkedHashMap<>();
-        map.put("app", move.app().words());
+        map.put("app", move.app().describe());
         map.put("from", back ? move.receiver() : move.giver());
         map.put("to", back ? move.giver() : move.receiver());
         map.put("pods", move.pods());

@@ -9,29 +9,29 @@ import java.util.concurrent.CompletableFuture;
 @FunctionalInterface
 public interface SiteOffQuestion {
     /** The key under which the step stores the clusters that were confirmed as shut down. */
-    String KEPT = "off";
+    String CONFIRMED_KEY = "off";
 
     /** See {@link io.jenkins.plugins.greyrelease.failover.FailoverHooks#areOff}. */
-    CompletableFuture<String> areOff(List<String> silent, String question);
+    CompletableFuture<String> areOff(List<String> unreachable, String question);
 
     /**
      * Requests confirmation like {@code manualApproval}. An approval is stored, so it is not requested again after a
      * restart.
      */
-    static SiteOffQuestion ofPeople(StepEnvironment host) {
-        return (silent, question) -> {
-            String names = String.join(",", silent);
-            if (host.kept(KEPT).filter(names::equals).isPresent()) {
+    static SiteOffQuestion byApproval(StepEnvironment host) {
+        return (unreachable, question) -> {
+            String names = String.join(",", unreachable);
+            if (host.kept(CONFIRMED_KEY).filter(names::equals).isPresent()) {
                 return CompletableFuture.completedFuture("");
             }
             CompletableFuture<String> answer = new CompletableFuture<>();
-            var asked = host.ask(question);
-            answer.whenComplete((said, none) -> asked.cancel(false));
-            asked.whenComplete((said, broken) -> {
-                if (broken != null) {
-                    answer.completeExceptionally(broken);
+            var approval = host.ask(question);
+            answer.whenComplete((outcome, none) -> approval.cancel(false));
+            approval.whenComplete((said, failure) -> {
+                if (failure != null) {
+                    answer.completeExceptionally(failure);
                 } else if (said.status() == Status.SUCCESS) {
-                    host.keep(KEPT, names).whenComplete((kept, lost) -> answer.complete(""));
+                    host.keep(CONFIRMED_KEY, names).whenComplete((kept, lost) -> answer.complete(""));
                 } else {
                     answer.complete(said.message());
                 }

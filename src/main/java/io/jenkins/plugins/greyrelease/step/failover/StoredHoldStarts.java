@@ -21,6 +21,6 @@ record StoredHoldStarts(StepEnvironment host) implements HoldStarts {
     }
 
     private static String key(AppKey app) {
-        return "hold " + app.words();
+        return "hold " + app.describe();
     }
 }

@@ -16,13 +16,13 @@ public final class SwitchEnvironment {
 
     public static Map<String, String> of(List<Move> moves) {
         Map<String, String> environment = new LinkedHashMap<>();
-        environment.put("GREY_APPS", words(moves, move -> move.app().words()));
-        environment.put("GREY_FROM", words(moves, Move::giver));
-        environment.put(TO, words(moves, Move::receiver));
+        environment.put("GREY_APPS", joined(moves, move -> move.app().describe()));
+        environment.put("GREY_FROM", joined(moves, Move::giver));
+        environment.put(TO, joined(moves, Move::receiver));
         return environment;
     }
 
-    private static String words(List<Move> moves, Function<Move, String> word) {
-        return moves.stream().map(word).distinct().sorted().collect(Collectors.joining(" "));
+    private static String joined(List<Move> moves, Function<Move, String> mapper) {
+        return moves.stream().map(mapper).distinct().sorted().collect(Collectors.joining(" "));
     }
 }

@@ -62,7 +62,7 @@ record BatchTraffic(StepEnvironment host, List<BatchVersions> versions, String s
         if (!cluster.comparable()) {
             return new Split(OldVersion.IDLE, OptionalDouble.empty(), 0);
         }
-        return host.surrounding()
+        return host.enclosingRelease()
                 .map(release -> Split.of(release.traffic(), batch(), routed(release, cluster.cluster())))
                 .orElse(new Split(OldVersion.UNKNOWN, OptionalDouble.empty(), 0));
     }
@@ -95,7 +95,7 @@ record BatchTraffic(StepEnvironment host, List<BatchVersions> versions, String s
 
     /** Whether it is certain that there is nothing to compare with. */
     boolean hasNoReference() {
-        boolean resuming = host.batch().isPresent() && host.surrounding().isEmpty();
+        boolean resuming = host.batch().isPresent() && host.enclosingRelease().isEmpty();
         return !resuming
                 && versions.stream()
                         .allMatch(each ->
@@ -107,7 +107,7 @@ record BatchTraffic(StepEnvironment host, List<BatchVersions> versions, String s
     }
 
     Optional<Baseline> baseline(int kind, String cluster) {
-        return host.surrounding()
+        return host.enclosingRelease()
                 .flatMap(release -> release.notes().get(key(kind, cluster)))
                 .map(Baseline::parse);
     }
@@ -119,7 +119,7 @@ record BatchTraffic(StepEnvironment host, List<BatchVersions> versions, String s
      */
     CompletableFuture<Void> store(List<Map<String, Baseline>> baselines) {
         List<CompletableFuture<Void>> writes = new ArrayList<>();
-        host.surrounding().ifPresent(release -> {
+        host.enclosingRelease().ifPresent(release -> {
             for (int i = 0; i < baselines.size(); i++) {
                 int kind = i;
                 baselines
@@ -130,7 +130,8 @@ record BatchTraffic(StepEnvironment host, List<BatchVersions> versions, String s
         });
         return Futures.all(writes).handle((done, failure) -> {
             if (failure != null) {
-                host.log("the old version's measurement could not be stored for later gates: " + Causes.words(failure));
+                host.log("the old version's measurement could not be stored for later gates: "
+                        + Causes.describe(failure));
             }
             return null;
         });

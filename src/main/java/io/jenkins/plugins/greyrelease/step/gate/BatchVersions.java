@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
 record BatchVersions(String cluster, Map<String, String> stable, Map<String, String> canary) {
     private static final String HASH = "pod-template-hash";
 
-    private static final String NONE =
+    private static final String NO_BATCH_MESSAGE =
             "there are no two versions to compare: call it in the block of canaryBatch or blueGreen";
 
     /**
@@ -33,7 +33,7 @@ record BatchVersions(String cluster, Map<String, String> stable, Map<String, Str
         EnclosingBatch batch = host.batch()
                 .filter(each -> each.stableSelectors().size() == each.clusters().size()
                         && each.selectors().size() == each.clusters().size())
-                .orElseThrow(() -> new RefusedException(NONE));
+                .orElseThrow(() -> new RefusedException(NO_BATCH_MESSAGE));
         List<String> problems = rules.problems(batch.namespace(), batch.clusters(), List.of());
         if (!problems.isEmpty()) {
             throw new RefusedException(String.join("\n", problems));

@@ -13,7 +13,7 @@ public enum GateEnd {
     ASK(Status.OPEN);
 
     /** The choices for a gate that cannot request approval. */
-    static final List<GateEnd> WITHOUT_PEOPLE = List.of(FAIL, UNSTABLE, CONTINUE);
+    static final List<GateEnd> WITHOUT_APPROVAL = List.of(FAIL, UNSTABLE, CONTINUE);
 
     private final Status status;
 
@@ -25,7 +25,7 @@ public enum GateEnd {
         return status;
     }
 
-    String words() {
+    String describe() {
         return name().toLowerCase(Locale.ROOT);
     }
 }

@@ -71,7 +71,7 @@ record GateProgress(
     GateProgress failed(Throwable cause) {
         return cause instanceof HasAdvice error
                 ? new GateProgress(measured, firstRead, lastRead, error.problem(), error.advice())
-                : new GateProgress(measured, firstRead, lastRead, Causes.words(cause), "");
+                : new GateProgress(measured, firstRead, lastRead, Causes.describe(cause), "");
     }
 
     /** @param minimum the count that each version needs */

@@ -19,11 +19,11 @@ import java.util.concurrent.CompletableFuture;
  * @param words a human-readable description of the findings
  * @param result the findings for scripts
  */
-record GateQuestion(String words, Map<String, String> result) {
+record GateQuestion(String description, Map<String, String> result) {
     private static final String NOTE = "question";
 
     /** Returns the question that the step stored before a restart, if any. */
-    static Optional<GateQuestion> kept(StepEnvironment host) {
+    static Optional<GateQuestion> stored(StepEnvironment host) {
         return host.kept(NOTE).map(text -> {
             try {
                 Map<String, String> result = Json.readValue(text, new TypeReference<>() {});
@@ -37,29 +37,30 @@ record GateQuestion(String words, Map<String, String> result) {
     /** @param outcome completed with the approver's decision; completing it in any other way withdraws the question */
     void ask(StepEnvironment host, CompletableFuture<StepOutcome> outcome) {
         Map<String, String> text = new TreeMap<>(result);
-        text.put(NOTE, words);
+        text.put(NOTE, description);
         String note;
         try {
             note = Json.writeValueAsString(text);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("the question cannot be written: " + words, e);
+            throw new IllegalStateException("the question cannot be written: " + description, e);
         }
         host.keep(NOTE, note).whenComplete((kept, failure) -> {
             if (failure != null) {
                 host.log("the question cannot be kept; after a restart the step measures again: "
-                        + Causes.words(failure));
+                        + Causes.describe(failure));
             }
-            CompletableFuture<StepOutcome> answer = host.ask(words + ". Continue?");
+            CompletableFuture<StepOutcome> answer = host.ask(description + ". Continue?");
             outcome.whenComplete((ended, none) -> answer.cancel(false));
-            answer.whenComplete((said, broken) -> outcome.complete(ended(said, broken)));
+            answer.whenComplete((decision, error) -> outcome.complete(ended(decision, error)));
         });
     }
 
-    private StepOutcome ended(StepOutcome said, Throwable broken) {
-        if (broken != null) {
+    private StepOutcome ended(StepOutcome decision, Throwable error) {
+        if (error != null) {
             return new StepOutcome(
-                    Status.FAILURE, words + "; and nobody could be asked: " + Causes.words(broken), result);
+                    Status.FAILURE, description + "; and nobody could be asked: " + Causes.describe(error), result);
         }
-        return new StepOutcome(said.status(), said.message().isEmpty() ? "" : words + "; " + said.message(), result);
+        return new StepOutcome(
+                decision.status(), decision.message().isEmpty() ? "" : description + "; " + decision.message(), result);
     }
 }

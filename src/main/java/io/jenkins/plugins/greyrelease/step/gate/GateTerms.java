@@ -46,7 +46,7 @@ public record GateTerms(
             .help("Says what it would do, and always passes: to try it before it decides anything.");
 
     /** Describes the measurement for the log. */
-    String words() {
+    String describe() {
         return "measures for " + measure.toSeconds() + " s, after " + Measurement.WARM_UP.toSeconds()
                 + " s for the new pods to warm up";
     }

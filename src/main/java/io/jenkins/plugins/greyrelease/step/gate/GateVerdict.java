@@ -15,10 +15,10 @@ import java.util.concurrent.CompletableFuture;
  * @param why a human-readable reason
  * @param advice a hint for whoever configures the gate; it is logged, but not shown to approvers
  */
-record GateVerdict(String name, GateEnd leads, String why, String advice) {
+record GateVerdict(String name, GateEnd action, String reason, String advice) {
 
-    GateVerdict(String name, GateEnd leads, String why) {
-        this(name, leads, why, "");
+    GateVerdict(String name, GateEnd action, String reason) {
+        this(name, action, reason, "");
     }
 
     private static final String MISCONFIGURED = "misconfigured";
@@ -29,13 +29,13 @@ record GateVerdict(String name, GateEnd leads, String why, String advice) {
             "not compared: the old version gets no requests, and no earlier gate of this release measured it");
 
     /** No parameter lets this verdict pass, because the gate would then never check anything. */
-    static GateVerdict misconfigured(String why) {
-        return new GateVerdict(MISCONFIGURED, GateEnd.FAIL, "the gate is misconfigured: " + why);
+    static GateVerdict misconfigured(String reason) {
+        return new GateVerdict(MISCONFIGURED, GateEnd.FAIL, "the gate is misconfigured: " + reason);
     }
 
     /** The complete verdict, with the advice and what was counted. */
-    String describe(String figures) {
-        return why + (advice.isEmpty() ? "" : "; " + advice) + " (" + figures + ")";
+    String describe(String measurements) {
+        return reason + (advice.isEmpty() ? "" : "; " + advice) + " (" + measurements + ")";
     }
 
     boolean isMisconfigured() {
@@ -46,27 +46,27 @@ record GateVerdict(String name, GateEnd leads, String why, String advice) {
      * Logs the verdict, then completes the step or requests approval.
      *
      * @param step the step's name
-     * @param figures the counts in human-readable form
+     * @param measurements the counts in human-readable form
      * @param counted the counts for scripts
      * @param outcome the step's outcome, to be completed
      */
     void end(
             String step,
             GateTerms terms,
-            String figures,
+            String measurements,
             Map<String, String> counted,
             StepEnvironment host,
             CompletableFuture<StepOutcome> outcome) {
-        String words = describe(figures);
-        GateEnd end = terms.dryRun() ? GateEnd.CONTINUE : leads;
-        host.log(step + ": " + words + (end == leads ? "" : "; without dryRun: " + leads.words()));
+        String description = describe(measurements);
+        GateEnd end = terms.dryRun() ? GateEnd.CONTINUE : action;
+        host.log(step + ": " + description + (end == action ? "" : "; without dryRun: " + action.describe()));
         Map<String, String> result = new LinkedHashMap<>();
         result.put("verdict", name);
         result.putAll(counted);
         if (end == GateEnd.ASK) {
-            new GateQuestion(why + " (" + figures + ")", result).ask(host, outcome);
+            new GateQuestion(reason + " (" + measurements + ")", result).ask(host, outcome);
         } else {
-            outcome.complete(new StepOutcome(end.status(), end.status() == Status.SUCCESS ? "" : words, result));
+            outcome.complete(new StepOutcome(end.status(), end.status() == Status.SUCCESS ? "" : description, result));
         }
     }
 }

@@ -47,7 +47,7 @@ final class GateWatch {
         CompletableFuture<List<Reading>> read();
 
         /** The verdict if there is too little data. */
-        GateVerdict tooFew(String why, String advice);
+        GateVerdict tooFew(String reason, String advice);
 
         /** Explains which version has less than the {@link #minimum}, and what to change. */
         GateVerdict shortage(VersionCounts sum);
@@ -158,17 +158,17 @@ final class GateWatch {
     }
 
     private void unavailable() {
-        String why = progress.failure().isEmpty() ? "they were missing for most of the time" : progress.failure();
+        String reason = progress.failure().isEmpty() ? "they were missing for most of the time" : progress.failure();
         verdict.complete(new GateVerdict(
-                "unavailable", terms.unavailable(), "the counts could not be read: " + why, progress.advice()));
+                "unavailable", terms.unavailable(), "the counts could not be read: " + reason, progress.advice()));
     }
 
     /** @param since when the first attempt started */
     private void judge(Duration since) {
         OptionalInt worse = progress.worseKind(source.minimum());
         if (worse.isPresent()) {
-            String why = source.worse().get(worse.getAsInt()) + (usesBaseline() ? BASELINE : "");
-            verdict.complete(new GateVerdict("worse", terms.worse(), why));
+            String reason = source.worse().get(worse.getAsInt()) + (usesBaseline() ? BASELINE : "");
+            verdict.complete(new GateVerdict("worse", terms.worse(), reason));
             return;
         }
         call(() -> source.mismatch(compared().get(0)), (mismatch, failure) -> {

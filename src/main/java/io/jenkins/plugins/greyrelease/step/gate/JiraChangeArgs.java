@@ -80,7 +80,7 @@ public record JiraChangeArgs(
 
     public static final Pattern KEY = Pattern.compile("[A-Z][A-Z0-9_]{1,254}-[1-9]\\d{0,17}");
     private static final Pattern PROJECT_KEY = Pattern.compile("[A-Z][A-Z0-9_]{1,254}");
-    private static final int LONGEST_SUMMARY = 255;
+    private static final int MAX_SUMMARY_LENGTH = 255;
 
     /**
      * Parses the step's arguments, given by parameter name.
@@ -99,7 +99,7 @@ public record JiraChangeArgs(
                 reader.get(TRANSITION),
                 reader.get(TRANSITION_FIELDS),
                 reader.find(COMMENT));
-        args.together(reader);
+        args.validate(reader);
         reader.end();
         return args;
     }
@@ -114,16 +114,16 @@ public record JiraChangeArgs(
         return fields;
     }
 
-    private void together(ArgumentReader reader) {
+    private void validate(ArgumentReader reader) {
         if (issue.filter(key -> !KEY.matcher(key).matches()).isPresent()) {
             reader.bad(ISSUE, "must be the key of a ticket, such as CHG-12");
         }
         if (project.filter(key -> !PROJECT_KEY.matcher(key).matches()).isPresent()) {
             reader.bad(PROJECT, "must be the key of a project, such as CHG");
         }
-        if (summary.filter(text -> text.length() > LONGEST_SUMMARY || text.contains("\n"))
+        if (summary.filter(text -> text.length() > MAX_SUMMARY_LENGTH || text.contains("\n"))
                 .isPresent()) {
-            reader.bad(SUMMARY, "must be one line of at most " + LONGEST_SUMMARY + " characters");
+            reader.bad(SUMMARY, "must be one line of at most " + MAX_SUMMARY_LENGTH + " characters");
         }
         if (!reader.has(ISSUE) && (!reader.has(PROJECT) || !reader.has(SUMMARY))) {
             reader.problem("give either 'issue', or 'project' and 'summary'");

@@ -42,16 +42,17 @@ final class JiraChangeRun extends AbstractTask {
         if (host.services().jira().isEmpty()) {
             return CompletableFuture.completedFuture(new StepOutcome(
                     Status.REFUSED,
-                    "no Jira is configured; give its address and credentials (" + ExternalServices.WHERE + ")",
+                    "no Jira is configured; give its address and credentials (" + ExternalServices.CONFIG_LOCATION
+                            + ")",
                     Map.of()));
         }
         Jira jira = host.services().jira().get();
         jira.isCloud()
                 .thenCompose(cloud -> step("looks for the ticket", () -> find(jira, cloud))
-                        .thenApply(this::fit)
-                        .thenApply(this::tied)
-                        .thenCompose(ticket -> step("makes the transition", () -> moved(jira, cloud, ticket)))
-                        .thenCompose(ticket -> step("comments", () -> told(jira, cloud, ticket))))
+                        .thenApply(this::checkStatus)
+                        .thenApply(this::link)
+                        .thenCompose(ticket -> step("makes the transition", () -> transition(jira, cloud, ticket)))
+                        .thenCompose(ticket -> step("comments", () -> comment(jira, cloud, ticket))))
                 .whenComplete((ticket, failure) -> host.scheduler().execute(() -> {
                     if (failure == null) {
                         outcome.complete(new StepOutcome(Status.SUCCESS, "", result(ticket)));
@@ -62,27 +63,28 @@ final class JiraChangeRun extends AbstractTask {
         return outcome;
     }
 
-    private CompletableFuture<Ticket> step(String doing, Supplier<CompletableFuture<Ticket>> next) {
+    private CompletableFuture<Ticket> step(String activity, Supplier<CompletableFuture<Ticket>> next) {
         if (stoppedBy != null) {
             throw new StoppedException("stopped by " + stoppedBy + "; running the step again goes on");
         }
-        status = doing;
+        status = activity;
         return next.get();
     }
 
     private CompletableFuture<Ticket> find(Jira jira, boolean cloud) {
         if (args.issue().isPresent()) {
-            String asked = args.issue().get();
-            return jira.ticket(cloud, asked).thenApply(ticket -> {
-                if (!ticket.key().equals(asked)) {
-                    host.log("jiraChange: " + asked + " was moved and is " + ticket.key() + " now");
+            String requestedKey = args.issue().get();
+            return jira.ticket(cloud, requestedKey).thenApply(ticket -> {
+                if (!ticket.key().equals(requestedKey)) {
+                    host.log("jiraChange: " + requestedKey + " was moved and is " + ticket.key() + " now");
                 }
                 return ticket;
             });
         }
-        Optional<String> made =
-                host.kept(CREATED).or(() -> host.news().tickets().createdWith(label()));
-        return made.map(key -> jira.ticket(cloud, key).thenApply(Optional::of).exceptionally(failure -> {
+        Optional<String> createdKey =
+                host.kept(CREATED).or(() -> host.notifier().tickets().createdWith(label()));
+        return createdKey
+                .map(key -> jira.ticket(cloud, key).thenApply(Optional::of).exceptionally(failure -> {
                     if (Causes.of(failure) instanceof JiraException) {
                         // The ticket has been deleted since.
                         return Optional.empty();
@@ -92,7 +94,7 @@ final class JiraChangeRun extends AbstractTask {
                 .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()))
                 .thenCompose(known -> known.isPresent()
                         ? CompletableFuture.completedFuture(known)
-                        : jira.labelled(cloud, args.project().orElseThrow(), label()))
+                        : jira.findByLabel(cloud, args.project().orElseThrow(), label()))
                 .thenCompose(found -> {
                     if (found.isPresent()) {
                         host.log("jiraChange: goes on with " + found.get().key() + ", which this run has created");
@@ -114,7 +116,7 @@ final class JiraChangeRun extends AbstractTask {
                         label(),
                         args.fields())
                 .thenCompose(ticket -> {
-                    host.news().tickets().created(label(), ticket.key());
+                    host.notifier().tickets().created(label(), ticket.key());
                     host.log("jiraChange: created " + ticket.key() + " " + ticket.url());
                     return host.keep(CREATED, ticket.key()).thenApply(kept -> ticket);
                 });
@@ -125,16 +127,16 @@ final class JiraChangeRun extends AbstractTask {
      * contain spaces.
      */
     private String label() {
-        String what = host.run().id() + "\n" + args.summary().orElse("");
-        return "grey-release-" + UUID.nameUUIDFromBytes(what.getBytes(StandardCharsets.UTF_8));
+        String identity = host.run().id() + "\n" + args.summary().orElse("");
+        return "grey-release-" + UUID.nameUUIDFromBytes(identity.getBytes(StandardCharsets.UTF_8));
     }
 
-    private Ticket fit(Ticket ticket) {
-        boolean there = args.transitions()
+    private Ticket checkStatus(Ticket ticket) {
+        boolean alreadyInTargetStatus = args.transitions()
                 .start()
                 .filter(ticket.status()::equalsIgnoreCase)
                 .isPresent();
-        if (args.require().isEmpty() && ticket.closed() && !there) {
+        if (args.require().isEmpty() && ticket.closed() && !alreadyInTargetStatus) {
             throw new JiraException(ticket.key() + " is closed: its status is '" + ticket.status()
                     + "'; reopen it, take" + " another one, or name this status in 'require'");
         }
@@ -146,21 +148,21 @@ final class JiraChangeRun extends AbstractTask {
     }
 
     /** Links the ticket to the run, so that it receives comments about the run's progress and result. */
-    private Ticket tied(Ticket ticket) {
-        TicketTransitions last = args.transitions();
-        host.news()
+    private Ticket link(Ticket ticket) {
+        TicketTransitions transitions = args.transitions();
+        host.notifier()
                 .tickets()
-                .link(TicketLink.begin(
+                .link(TicketLink.create(
                         host.run().id(),
                         host.run().url(),
                         ticket.key(),
-                        last.success().orElse(""),
-                        last.failure().orElse(""),
+                        transitions.success().orElse(""),
+                        transitions.failure().orElse(""),
                         args.transitionFields()));
         return ticket;
     }
 
-    private CompletableFuture<Ticket> moved(Jira jira, boolean cloud, Ticket ticket) {
+    private CompletableFuture<Ticket> transition(Jira jira, boolean cloud, Ticket ticket) {
         if (args.transitions().start().isEmpty()) {
             return CompletableFuture.completedFuture(ticket);
         }
@@ -173,12 +175,12 @@ final class JiraChangeRun extends AbstractTask {
         });
     }
 
-    private CompletableFuture<Ticket> told(Jira jira, boolean cloud, Ticket ticket) {
+    private CompletableFuture<Ticket> comment(Jira jira, boolean cloud, Ticket ticket) {
         if (args.comment().isEmpty()) {
             return CompletableFuture.completedFuture(ticket);
         }
         RunRef run = host.run();
-        return jira.tell(
+        return jira.appendComment(
                         cloud, ticket.key(), run.id(), run.url(), args.comment().get())
                 .thenApply(done -> ticket);
     }

@@ -17,8 +17,8 @@ import java.util.concurrent.CompletableFuture;
  * @param places the logs of each cluster
  * @param onTooFew the action if there is too little data
  */
-record LogCounts(List<VersionLogs> places, BatchTraffic traffic, GateEnd onTooFew) implements GateWatch.Source {
-    private static final int FEWEST_SECONDS = 60;
+record LogCounts(List<VersionLogs> clusterLogs, BatchTraffic traffic, GateEnd onTooFew) implements GateWatch.Source {
+    private static final int MIN_SECONDS = 60;
 
     @Override
     public List<String> worse() {
@@ -29,12 +29,12 @@ record LogCounts(List<VersionLogs> places, BatchTraffic traffic, GateEnd onTooFe
 
     @Override
     public long minimum() {
-        return FEWEST_SECONDS;
+        return MIN_SECONDS;
     }
 
     @Override
     public CompletableFuture<List<GateProgress.Reading>> read() {
-        return Futures.all(places.stream().map(VersionLogs::read).toList()).thenApply(all -> {
+        return Futures.all(clusterLogs.stream().map(VersionLogs::read).toList()).thenApply(all -> {
             GateProgress.Reading lines = new GateProgress.Reading(new HashMap<>(), new HashMap<>());
             GateProgress.Reading restarts = new GateProgress.Reading(new HashMap<>(), new HashMap<>());
             for (int i = 0; i < all.size(); i++) {
@@ -55,19 +55,19 @@ record LogCounts(List<VersionLogs> places, BatchTraffic traffic, GateEnd onTooFe
     }
 
     @Override
-    public GateVerdict tooFew(String why, String advice) {
-        return new GateVerdict("too few", onTooFew, why, advice);
+    public GateVerdict tooFew(String reason, String advice) {
+        return new GateVerdict("too few", onTooFew, reason, advice);
     }
 
     @Override
     public GateVerdict shortage(VersionCounts read) {
         return tooFew(
                 "the gate read " + read.canary() + " s of the new version's logs and " + read.stable()
-                        + " s of the old one's, and needs " + FEWEST_SECONDS + " s of each",
+                        + " s of the old one's, and needs " + MIN_SECONDS + " s of each",
                 "increase 'measure'");
     }
 
-    static String figures(List<VersionCounts> sums) {
+    static String describe(List<VersionCounts> sums) {
         VersionCounts lines = sums.get(0);
         VersionCounts restarts = sums.get(1);
         return "new: " + rate(lines.canaryBad(), lines.canary()) + ", " + restarts.canaryBad() + " restarts; old: "

@@ -83,7 +83,7 @@ public record LogGateArgs(LinePattern pattern, Optional<String> container, GateT
     }
 
     @Override
-    public boolean onlyAsks() {
+    public boolean isUnrestricted() {
         return true;
     }
 

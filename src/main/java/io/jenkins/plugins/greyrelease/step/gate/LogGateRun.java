@@ -29,7 +29,7 @@ import java.util.concurrent.CompletableFuture;
 final class LogGateRun extends AbstractTask {
     private final LogGateArgs args;
     private final TaskRunner.Rules rules;
-    private List<VersionLogs> places = List.of();
+    private List<VersionLogs> clusterLogs = List.of();
     private volatile GateWatch watch;
 
     LogGateRun(StepEnvironment host, LogGateArgs args, TaskRunner.Rules rules) {
@@ -40,9 +40,9 @@ final class LogGateRun extends AbstractTask {
 
     @Override
     public CompletableFuture<StepOutcome> start() {
-        Optional<GateQuestion> asked = GateQuestion.kept(host);
-        if (asked.isPresent()) {
-            asked.get().ask(host, outcome);
+        Optional<GateQuestion> storedQuestion = GateQuestion.stored(host);
+        if (storedQuestion.isPresent()) {
+            storedQuestion.get().ask(host, outcome);
             return outcome;
         }
         EnclosingBatch batch = BatchVersions.batch(host, rules);
@@ -62,13 +62,13 @@ final class LogGateRun extends AbstractTask {
             return outcome;
         }
         Futures.all(batch.clusters().stream()
-                        .map(each -> allowed(member(each), batch.namespace()))
+                        .map(each -> checkPermissions(member(each), batch.namespace()))
                         .toList())
                 .whenComplete((all, failure) -> host.scheduler().execute(() -> {
                     if (failure != null) {
                         outcome.completeExceptionally(failure);
                     } else if (!outcome.isDone()) {
-                        begin(traffic, batch.namespace());
+                        startWatch(traffic, batch.namespace());
                     }
                 }));
         return outcome;
@@ -78,21 +78,21 @@ final class LogGateRun extends AbstractTask {
         return host.fleet().member(cluster).orElseThrow();
     }
 
-    private CompletableFuture<Void> allowed(FleetMember member, String namespace) {
+    private CompletableFuture<Void> checkPermissions(FleetMember member, String namespace) {
         return RightsReview.missing(member.cluster(), Role.LOG_GATE.rights(), namespace)
-                .thenAccept(lacks -> {
-                    if (!lacks.isEmpty()) {
-                        List<String> words =
-                                lacks.stream().map(Right.Lack::words).toList();
-                        throw new RefusedException("cluster " + member.name() + ": " + String.join("\n", words)
+                .thenAccept(missing -> {
+                    if (!missing.isEmpty()) {
+                        List<String> messages =
+                                missing.stream().map(Right.Lack::describe).toList();
+                        throw new RefusedException("cluster " + member.name() + ": " + String.join("\n", messages)
                                 + "\n(rights: examples/rbac/" + Role.LOG_GATE.file() + ")");
                     }
                 });
     }
 
-    private void begin(BatchTraffic traffic, String namespace) {
-        host.log("logGate: " + args.terms().words());
-        places = traffic.versions().stream()
+    private void startWatch(BatchTraffic traffic, String namespace) {
+        host.log("logGate: " + args.terms().describe());
+        clusterLogs = traffic.versions().stream()
                 .map(each -> new VersionLogs(
                         member(each.cluster()).cluster(),
                         new VersionLogs.Target(
@@ -105,12 +105,12 @@ final class LogGateRun extends AbstractTask {
                 .toList();
         watch = new GateWatch(
                 args.terms(),
-                new LogCounts(places, traffic, args.terms().unavailable()),
+                new LogCounts(clusterLogs, traffic, args.terms().unavailable()),
                 traffic.isMixed(),
                 host.scheduler(),
                 line -> host.log("logGate: " + line));
         watch.start().thenAccept(verdict -> {
-            places.forEach(VersionLogs::close);
+            clusterLogs.forEach(VersionLogs::close);
             traffic.store(watch.baselines()).thenRun(() -> end(verdict, watch.compared()));
         });
     }
@@ -121,7 +121,7 @@ final class LogGateRun extends AbstractTask {
         counted.put("canaryRestarts", Long.toString(sums.get(1).canaryBad()));
         counted.put("stableMatches", Long.toString(sums.get(0).stableBad()));
         counted.put("stableRestarts", Long.toString(sums.get(1).stableBad()));
-        verdict.end("logGate", args.terms(), LogCounts.figures(sums), counted, host, outcome);
+        verdict.end("logGate", args.terms(), LogCounts.describe(sums), counted, host, outcome);
     }
 
     @Override
@@ -130,13 +130,13 @@ final class LogGateRun extends AbstractTask {
             if (watch != null) {
                 watch.stop();
             }
-            places.forEach(VersionLogs::close);
+            clusterLogs.forEach(VersionLogs::close);
         });
         finish(Status.ABORTED, "stopped by " + by);
     }
 
     @Override
     public String status() {
-        return watch == null ? "begins" : "measures: " + LogCounts.figures(watch.sums());
+        return watch == null ? "begins" : "measures: " + LogCounts.describe(watch.sums());
     }
 }

@@ -122,8 +122,9 @@ public record MetricGateArgs(
         Metric metric = reader.get(METRIC);
         Preset preset = reader.get(PRESET);
         Optional<Duration> slower = reader.find(SLOWER_THAN);
-        Optional<Own> own = reader.has(REQUESTS) || reader.has(BAD) ? Optional.of(own(reader)) : Optional.empty();
-        if (own.isEmpty() && slower.isPresent() != (metric == Metric.LATENCY)) {
+        Optional<Own> custom =
+                reader.has(REQUESTS) || reader.has(BAD) ? Optional.of(customCounters(reader)) : Optional.empty();
+        if (custom.isEmpty() && slower.isPresent() != (metric == Metric.LATENCY)) {
             reader.misplaced(
                     SLOWER_THAN, "goes with metric 'latency', which needs it: a bound of the histogram's buckets");
         }
@@ -134,7 +135,7 @@ public record MetricGateArgs(
                 reader.find(SERVICE_LABEL),
                 reader.find(STATUS_LABEL));
         CountedRequests requests =
-                new CountedRequests(own.isPresent() ? Optional.empty() : slower, preset, own, labels);
+                new CountedRequests(custom.isPresent() ? Optional.empty() : slower, preset, custom, labels);
         boolean byService = requests.isByService();
         for (Parameter<?> label : byService ? List.of(NAMESPACE_LABEL, POD_LABEL) : List.of(SERVICE_LABEL)) {
             if (reader.has(label)) {
@@ -142,16 +143,16 @@ public record MetricGateArgs(
                         label, "has no effect on metrics by " + (byService ? "Service" : "pod") + ". Remove it");
             }
         }
-        if (labels.status().isPresent() && (own.isPresent() || slower.isPresent())) {
+        if (labels.status().isPresent() && (custom.isPresent() || slower.isPresent())) {
             reader.bad(STATUS_LABEL, "has an effect only on the errors of a preset. Remove it");
         }
         return requests;
     }
 
-    private static Own own(ArgumentReader reader) {
-        Own own = new Own(reader.get(REQUESTS), reader.get(BAD));
-        boolean byService = own.requests().contains(CountedRequests.SERVICES)
-                && !own.requests().contains(CountedRequests.PODS);
+    private static Own customCounters(ArgumentReader reader) {
+        Own custom = new Own(reader.get(REQUESTS), reader.get(BAD));
+        boolean byService = custom.requests().contains(CountedRequests.SERVICES)
+                && !custom.requests().contains(CountedRequests.PODS);
         String placeholder = byService ? CountedRequests.SERVICES : CountedRequests.PODS;
         for (Parameter<String> parameter : List.of(REQUESTS, BAD)) {
             String counter = reader.get(parameter);
@@ -163,7 +164,7 @@ public record MetricGateArgs(
                 reader.bad(parameter, allowed, REQUESTS, BAD);
             }
         }
-        return own;
+        return custom;
     }
 
     private static Parameter<String> prometheusLabel(String name, String label) {
@@ -177,7 +178,7 @@ public record MetricGateArgs(
     }
 
     @Override
-    public boolean onlyAsks() {
+    public boolean isUnrestricted() {
         return true;
     }
 

@@ -38,18 +38,18 @@ final class MetricGateRun extends AbstractTask {
 
     @Override
     public CompletableFuture<StepOutcome> start() {
-        Optional<GateQuestion> asked = GateQuestion.kept(host);
-        if (asked.isPresent()) {
-            asked.get().ask(host, outcome);
+        Optional<GateQuestion> storedQuestion = GateQuestion.stored(host);
+        if (storedQuestion.isPresent()) {
+            storedQuestion.get().ask(host, outcome);
             return outcome;
         }
         EnclosingBatch batch = BatchVersions.batch(host, rules);
         MetricServers servers;
         try {
-            servers = MetricServers.chosen(host.services().metrics(), args.source(), args.requests());
+            servers = MetricServers.select(host.services().metrics(), args.source(), args.requests());
         } catch (IllegalStateException e) {
             boolean none = host.services().metrics().isEmpty();
-            return finish(Status.REFUSED, e.getMessage() + (none ? " (" + ExternalServices.WHERE + ")" : ""));
+            return finish(Status.REFUSED, e.getMessage() + (none ? " (" + ExternalServices.CONFIG_LOCATION + ")" : ""));
         }
         if (args.requests().isByService() && !batch.hasServices()) {
             return finish(
@@ -70,16 +70,16 @@ final class MetricGateRun extends AbstractTask {
     }
 
     private void measure(MetricServers servers, EnclosingBatch batch, BatchTraffic traffic) {
-        host.log("metricGate: " + args.terms().words());
+        host.log("metricGate: " + args.terms().describe());
         List<ClusterSpec> fleet =
                 host.fleet().members().stream().map(FleetMember::spec).toList();
         MetricScopes scopes = new MetricScopes(servers, args.requests(), fleet, batch.release());
-        List<VersionMetrics> places = traffic.versions().stream()
+        List<VersionMetrics> clusterMetrics = traffic.versions().stream()
                 .map(each -> metrics(scopes, batch, each))
                 .toList();
         watch = new GateWatch(
                 args.terms(),
-                new RequestCounts(args, places, host.scheduler().now(), Optional::empty, traffic::perRequest),
+                new RequestCounts(args, clusterMetrics, host.scheduler().now(), Optional::empty, traffic::perRequest),
                 traffic.isMixed(),
                 host.scheduler(),
                 line -> host.log("metricGate: " + line));
@@ -104,7 +104,7 @@ final class MetricGateRun extends AbstractTask {
         counted.put("canaryBad", Long.toString(sum.canaryBad()));
         counted.put("stableRequests", Long.toString(sum.stable()));
         counted.put("stableBad", Long.toString(sum.stableBad()));
-        verdict.end("metricGate", args.terms(), RequestCounts.figures(sum), counted, host, outcome);
+        verdict.end("metricGate", args.terms(), RequestCounts.describe(sum), counted, host, outcome);
     }
 
     @Override
@@ -119,6 +119,6 @@ final class MetricGateRun extends AbstractTask {
     public String status() {
         return watch == null
                 ? "begins"
-                : "measures: " + RequestCounts.figures(watch.sums().get(0));
+                : "measures: " + RequestCounts.describe(watch.sums().get(0));
     }
 }

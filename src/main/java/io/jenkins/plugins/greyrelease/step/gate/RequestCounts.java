@@ -29,7 +29,7 @@ import java.util.function.Supplier;
  */
 record RequestCounts(
         MetricGateArgs args,
-        List<VersionMetrics> places,
+        List<VersionMetrics> clusterMetrics,
         Instant since,
         Supplier<Optional<Instant>> clock,
         Supplier<Map<String, ClusterTraffic>> traffic)
@@ -49,8 +49,9 @@ record RequestCounts(
     public CompletableFuture<List<Reading>> read() {
         Optional<Instant> time = clock.get();
         Map<String, ClusterTraffic> now = traffic.get();
-        return Futures.all(
-                        places.stream().map(place -> place.read(from(), time)).toList())
+        return Futures.all(clusterMetrics.stream()
+                        .map(metrics -> metrics.read(from(), time))
+                        .toList())
                 .thenApply(all -> {
                     Map<CountedPod, PodCount> counts = new HashMap<>();
                     // A server that cannot tell clusters apart returns the same pods for each of them.
@@ -81,15 +82,15 @@ record RequestCounts(
                     + " new version cannot be worse. If the app works, correct 'bad' or increase 'slowerThan'"));
         }
         Optional<Instant> time = clock.get();
-        return Futures.all(places.stream()
-                        .map(place -> place.mismatch(from(), time))
+        return Futures.all(clusterMetrics.stream()
+                        .map(metrics -> metrics.mismatch(from(), time))
                         .toList())
                 .thenApply(all -> all.stream().flatMap(Optional::stream).findFirst());
     }
 
     @Override
-    public GateVerdict tooFew(String why, String advice) {
-        return new GateVerdict("too few", args.tooFew(), why, advice);
+    public GateVerdict tooFew(String reason, String advice) {
+        return new GateVerdict("too few", args.tooFew(), reason, advice);
     }
 
     @Override
@@ -104,7 +105,7 @@ record RequestCounts(
                 action);
     }
 
-    static String figures(VersionCounts sum) {
+    static String describe(VersionCounts sum) {
         return "new: " + rate(sum.canaryBad(), sum.canary()) + ", old: " + rate(sum.stableBad(), sum.stable());
     }
 

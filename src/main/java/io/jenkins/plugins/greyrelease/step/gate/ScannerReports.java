@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  */
 final class ScannerReports {
     /** The report locations of the Maven, Gradle, command-line and .NET scanners. */
-    private static final List<String> USUAL = List.of(
+    private static final List<String> REPORT_PATHS = List.of(
             "target/sonar/report-task.txt",
             "build/sonar/report-task.txt",
             ".scannerwork/report-task.txt",
@@ -34,7 +34,7 @@ final class ScannerReports {
 
     /** A report and the time when the server received it. */
     private record Sent(String path, ReportTask report, Instant at) {
-        String words() {
+        String describe() {
             return path + " (task " + report.task() + ")";
         }
     }
@@ -44,14 +44,15 @@ final class ScannerReports {
      * ambiguous.
      */
     CompletableFuture<String> newest() {
-        List<CompletableFuture<List<String>>> there = USUAL.stream()
+        List<CompletableFuture<List<String>>> existing = REPORT_PATHS.stream()
                 .map(path -> host.readFile(path)
                         .handle((text, failure) -> failure == null ? List.of(path) : List.<String>of()))
                 .toList();
-        return all(there).thenCompose(paths -> {
+        return all(existing).thenCompose(paths -> {
             if (paths.isEmpty()) {
                 throw new SonarException("neither a project nor a task is named, and no scanner has left its report in"
-                        + " the workspace (" + String.join(", ", USUAL) + "); give 'project', or 'task' with the path"
+                        + " the workspace (" + String.join(", ", REPORT_PATHS)
+                        + "); give 'project', or 'task' with the path"
                         + " of the report");
             }
             return paths.size() == 1
@@ -60,8 +61,8 @@ final class ScannerReports {
         });
     }
 
-    private static <T> CompletableFuture<List<T>> all(List<CompletableFuture<List<T>>> asked) {
-        return Futures.all(asked)
+    private static <T> CompletableFuture<List<T>> all(List<CompletableFuture<List<T>>> futures) {
+        return Futures.all(futures)
                 .thenApply(all -> all.stream().flatMap(List::stream).toList());
     }
 
@@ -86,11 +87,11 @@ final class ScannerReports {
                 .toList();
         if (last.stream().map(each -> each.report().task()).distinct().count() > 1) {
             throw new SonarException("several scanners have left reports in the workspace, sent in the same second: "
-                    + last.stream().map(Sent::words).collect(Collectors.joining(", "))
+                    + last.stream().map(Sent::describe).collect(Collectors.joining(", "))
                     + "; give 'task' with the path of the one that is meant");
         }
         host.log("sonarGate: of " + known.size() + " reports in the workspace, "
-                + last.get(0).words() + " was sent last");
+                + last.get(0).describe() + " was sent last");
         return last.get(0).path();
     }
 }

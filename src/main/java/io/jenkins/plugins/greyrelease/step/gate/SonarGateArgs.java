@@ -53,7 +53,7 @@ public record SonarGateArgs(
                     + " 'target/sonar/report-task.txt'.");
     static final Parameter<Duration> TIMEOUT =
             Parameter.duration("timeout", "Timeout").byDefault("30m").help("How long to wait for the gate.");
-    static final Parameter<GateEnd> ON_FAILURE = Parameter.choice("onFailure", "On failure", GateEnd.WITHOUT_PEOPLE)
+    static final Parameter<GateEnd> ON_FAILURE = Parameter.choice("onFailure", "On failure", GateEnd.WITHOUT_APPROVAL)
             .help("What a gate that is not passed leads to: fail, unstable (the run goes on, marked so), continue"
                     + " (only the result says so). An analysis that failed always fails.");
 
@@ -79,12 +79,12 @@ public record SonarGateArgs(
                 named.filter(text -> !ID.matcher(text).matches()),
                 reader.get(TIMEOUT),
                 reader.get(ON_FAILURE));
-        args.together(reader);
+        args.validate(reader);
         reader.end();
         return args;
     }
 
-    private void together(ArgumentReader reader) {
+    private void validate(ArgumentReader reader) {
         if (timeout.isZero()) {
             reader.bad(TIMEOUT, "must be more than 0");
         }
@@ -109,7 +109,7 @@ public record SonarGateArgs(
     }
 
     @Override
-    public boolean onlyAsks() {
+    public boolean isUnrestricted() {
         return true;
     }
 

@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
  */
 final class SonarGateRun extends AbstractTask {
     /** The minimum polling time after a restart, because the result may have arrived meanwhile. */
-    private static final Duration LAST_LOOK = Duration.ofMinutes(1);
+    private static final Duration MIN_WAIT_AFTER_RESTART = Duration.ofMinutes(1);
 
     private final SonarGateArgs args;
     private volatile GateWait wait;
@@ -46,10 +46,11 @@ final class SonarGateRun extends AbstractTask {
         if (sonar.isEmpty()) {
             return finish(
                     Status.REFUSED,
-                    "no SonarQube is configured; give its address and a token (" + ExternalServices.WHERE + ")");
+                    "no SonarQube is configured; give its address and a token (" + ExternalServices.CONFIG_LOCATION
+                            + ")");
         }
         analysis(sonar.get())
-                .thenCompose(analysis -> waited(sonar.get(), analysis))
+                .thenCompose(analysis -> awaitGate(sonar.get(), analysis))
                 .whenComplete((gate, failure) -> host.scheduler().execute(() -> {
                     if (failure == null) {
                         judge(gate);
@@ -82,11 +83,11 @@ final class SonarGateRun extends AbstractTask {
         });
     }
 
-    private CompletableFuture<GateReport> waited(Sonar sonar, Analysis analysis) {
-        Duration left = StepDeadline.left(host, args.timeout(), LAST_LOOK);
-        GateWait begins = sonar.wait(analysis, args.timeout(), left, line -> host.log("sonarGate: " + line));
-        CompletableFuture<GateReport> gate = begins.start();
-        wait = begins;
+    private CompletableFuture<GateReport> awaitGate(Sonar sonar, Analysis analysis) {
+        Duration left = StepDeadline.left(host, args.timeout(), MIN_WAIT_AFTER_RESTART);
+        GateWait gateWait = sonar.wait(analysis, args.timeout(), left, line -> host.log("sonarGate: " + line));
+        CompletableFuture<GateReport> gate = gateWait.start();
+        wait = gateWait;
         report = gate;
         if (outcome.isDone()) {
             gate.cancel(false);
@@ -96,11 +97,11 @@ final class SonarGateRun extends AbstractTask {
 
     private void judge(GateReport found) {
         QualityGate gate = found.gate();
-        String words = found.analysis().words() + ": " + gate.status()
-                + gate.failed().stream().map(each -> "\n  " + each.words()).collect(Collectors.joining())
+        String description = found.analysis().describe() + ": " + gate.status()
+                + gate.failed().stream().map(each -> "\n  " + each.describe()).collect(Collectors.joining())
                 + (gate.status() == QualityGate.Status.NONE ? ", it has no quality gate, or was never analysed" : "");
-        host.log("sonarGate: quality gate of " + words + " " + found.dashboard());
-        String message = "the quality gate of " + words + "\n" + found.dashboard();
+        host.log("sonarGate: quality gate of " + description + " " + found.dashboard());
+        String message = "the quality gate of " + description + "\n" + found.dashboard();
         outcome.complete(new StepOutcome(status(gate), passed(gate) ? "" : message, result(found)));
     }
 

@@ -15,9 +15,9 @@ import java.util.regex.Pattern;
  * @param failure performed when the run has ended in any other way
  */
 record TicketTransitions(Optional<String> start, Optional<String> success, Optional<String> failure) {
-    private static final List<String> TIMES = List.of("start", "success", "failure");
-    private static final Pattern TIMED = Pattern.compile("(?:start|success|failure)\\s*=.*");
-    private static final Pattern NEXT = Pattern.compile("\\s*,\\s*(?=(?:start|success|failure)\\s*=)");
+    private static final List<String> KEYS = List.of("start", "success", "failure");
+    private static final Pattern FORM_NOTATION = Pattern.compile("(?:start|success|failure)\\s*=.*");
+    private static final Pattern SEPARATOR = Pattern.compile("\\s*,\\s*(?=(?:start|success|failure)\\s*=)");
     private static final String ALLOWED = "must be text, or a map with some of start, success and failure, such as"
             + " [start: 'In Progress', success: 'Done', failure: 'Failed']";
 
@@ -31,9 +31,9 @@ record TicketTransitions(Optional<String> start, Optional<String> success, Optio
             return of(argument, map);
         }
         String text = String.valueOf(value).strip();
-        if (value instanceof CharSequence && TIMED.matcher(text).matches()) {
+        if (value instanceof CharSequence && FORM_NOTATION.matcher(text).matches()) {
             Map<String, Object> map = new LinkedHashMap<>();
-            for (String each : NEXT.split(text)) {
+            for (String each : SEPARATOR.split(text)) {
                 String[] parts = each.split("=", 2);
                 if (map.put(parts[0].strip(), parts[1].strip()) != null) {
                     argument.bad("says '" + parts[0].strip() + "' twice");
@@ -45,14 +45,14 @@ record TicketTransitions(Optional<String> start, Optional<String> success, Optio
     }
 
     private static TicketTransitions of(Argument argument, Map<?, ?> map) {
-        boolean wrong = map.isEmpty()
+        boolean invalid = map.isEmpty()
                 || map.entrySet().stream()
-                        .anyMatch(each -> !TIMES.contains(String.valueOf(each.getKey()))
+                        .anyMatch(each -> !KEYS.contains(String.valueOf(each.getKey()))
                                 || each.getValue() == null
                                 || each.getValue().toString().isBlank()
                                 || each.getValue() instanceof Map
                                 || each.getValue() instanceof Iterable);
-        if (wrong) {
+        if (invalid) {
             argument.bad(ALLOWED);
             return new TicketTransitions(Optional.empty(), Optional.empty(), Optional.empty());
         }

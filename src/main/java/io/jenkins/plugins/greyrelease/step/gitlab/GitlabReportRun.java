@@ -34,21 +34,23 @@ final class GitlabReportRun implements RunningTask {
         if (host.services().gitlab().isEmpty()) {
             return CompletableFuture.completedFuture(new StepOutcome(
                     Status.REFUSED,
-                    "no GitLab is configured; give its address and a token (" + ExternalServices.WHERE + ")",
+                    "no GitLab is configured; give its address and a token (" + ExternalServices.CONFIG_LOCATION + ")",
                     Map.of()));
         }
         GitLab gitlab = host.services().gitlab().get();
         return project(gitlab)
-                .thenCombine(commit(), this::tied)
+                .thenCombine(commit(), this::link)
                 .exceptionally(failure -> new StepOutcome(
                         Status.FAILURE,
-                        Causes.words(Causes.of(failure)) + "; call gitlabReport in the folder of a checkout, or give"
+                        Causes.describe(Causes.of(failure)) + "; call gitlabReport in the folder of a checkout, or give"
                                 + " 'project' and 'commit'",
                         Map.of()));
     }
 
-    private StepOutcome tied(String project, String commit) {
-        host.news().commits().link(CommitLink.begin(host.run().id(), host.run().url(), project, commit, args.apps()));
+    private StepOutcome link(String project, String commit) {
+        host.notifier()
+                .commits()
+                .link(CommitLink.start(host.run().id(), host.run().url(), project, commit, args.apps()));
         host.log("gitlabReport: GitLab will show where " + commit + " of " + project + " runs");
         return new StepOutcome(Status.SUCCESS, "", Map.of("project", project, "commit", commit));
     }

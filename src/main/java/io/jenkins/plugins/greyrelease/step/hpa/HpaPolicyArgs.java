@@ -37,14 +37,15 @@ import java.util.stream.Stream;
  * @param dryRun whether to only log the changes
  * @param doubts warnings about suspicious arguments
  */
-public record HpaPolicyArgs(HpaPolicy policy, List<String> clusters, Shrink shrink, boolean dryRun, List<String> doubts)
+public record HpaPolicyArgs(
+        HpaPolicy policy, List<String> clusters, Shrink shrink, boolean dryRun, List<String> warnings)
         implements StepTask {
-    private static final int MOST_PODS = 100_000;
+    private static final int MAX_PODS = 100_000;
 
     static final Parameter<Integer> MIN =
-            Parameter.integer("min", "Minimum pods", 1, MOST_PODS).required().help("Fewest pods, in each cluster.");
+            Parameter.integer("min", "Minimum pods", 1, MAX_PODS).required().help("Fewest pods, in each cluster.");
     static final Parameter<Integer> MAX =
-            Parameter.integer("max", "Maximum pods", 1, MOST_PODS).required().help("Most pods, in each cluster.");
+            Parameter.integer("max", "Maximum pods", 1, MAX_PODS).required().help("Most pods, in each cluster.");
     static final Parameter<String> CPU = Parameter.text("cpu", "CPU target")
             .ifAbsent("none")
             .help("Target for CPU: a percentage of what the pods request ('60%'), or an amount for each pod ('500m').");
@@ -61,13 +62,13 @@ public record HpaPolicyArgs(HpaPolicy policy, List<String> clusters, Shrink shri
             .byDefault(ScalingRules.UP_COOLDOWN)
             .help("Within it, at most twice the pods or 4 more.")
             .check(
-                    time -> time.compareTo(HpaPolicy.LONGEST_UP) <= 0,
+                    time -> time.compareTo(HpaPolicy.MAX_UP_COOLDOWN) <= 0,
                     "must be at most 30m, the longest that an autoscaler can have");
     static final Parameter<Duration> DOWN_COOLDOWN = Parameter.duration("downCooldown", "Cooldown before scaling down")
             .byDefault(ScalingRules.DOWN_COOLDOWN)
             .help("The most pods wanted within it are kept.")
             .check(
-                    time -> time.compareTo(HpaPolicy.LONGEST_DOWN) <= 0,
+                    time -> time.compareTo(HpaPolicy.MAX_DOWN_COOLDOWN) <= 0,
                     "must be at most 1h, the longest that an autoscaler can have");
     static final Parameter<String> TOLERANCE = Parameter.text("tolerance", "Tolerance")
             .byDefault("5%")
@@ -112,7 +113,7 @@ public record HpaPolicyArgs(HpaPolicy policy, List<String> clusters, Shrink shri
 
     public HpaPolicyArgs {
         clusters = List.copyOf(clusters);
-        doubts = List.copyOf(doubts);
+        warnings = List.copyOf(warnings);
     }
 
     /**
@@ -140,11 +141,14 @@ public record HpaPolicyArgs(HpaPolicy policy, List<String> clusters, Shrink shri
         reader.end();
         ScalingRules rules =
                 new ScalingRules(min, max, up, down, Double.parseDouble(tolerance.replace("%", "")) / 100, panic);
-        List<String> doubts = Stream.of(CPU, MEMORY)
+        List<String> warnings = Stream.of(CPU, MEMORY)
                 .flatMap(resource ->
-                        reader.find(resource).flatMap(text -> MetricText.doubt(resource.name(), text)).stream())
+                        reader
+                                .find(resource)
+                                .flatMap(text -> MetricText.missingUnitWarning(resource.name(), text))
+                                .stream())
                 .toList();
-        return new HpaPolicyArgs(new HpaPolicy(app, namespace, rules, metrics), clusters, shrink, dryRun, doubts);
+        return new HpaPolicyArgs(new HpaPolicy(app, namespace, rules, metrics), clusters, shrink, dryRun, warnings);
     }
 
     @Override

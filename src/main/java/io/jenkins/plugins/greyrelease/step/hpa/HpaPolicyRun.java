@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  */
 final class HpaPolicyRun extends AbstractTask {
     /** The maximum number of attempts to read and write after conflicts. */
-    private static final int MOST_LOOKS = 5;
+    private static final int MAX_ATTEMPTS = 5;
 
     private final HpaPolicyArgs args;
     private final HpaPolicy policy;
@@ -53,12 +53,12 @@ final class HpaPolicyRun extends AbstractTask {
 
     @Override
     public CompletableFuture<StepOutcome> start() {
-        args.doubts().forEach(host::log);
+        args.warnings().forEach(host::log);
         status = "looks at " + names();
-        List<CompletableFuture<Void>> looks = members.stream()
-                .map(member -> look(member).handle((write, failure) -> seen(member, write, failure)))
+        List<CompletableFuture<Void>> plans = members.stream()
+                .map(member -> plan(member).handle((write, failure) -> onPlanned(member, write, failure)))
                 .toList();
-        return CompletableFuture.allOf(looks.toArray(new CompletableFuture<?>[0]))
+        return CompletableFuture.allOf(plans.toArray(new CompletableFuture<?>[0]))
                 .thenCompose(all -> decide());
     }
 
@@ -66,37 +66,37 @@ final class HpaPolicyRun extends AbstractTask {
         return members.size() == 1 ? members.get(0).name() : members.size() + " clusters";
     }
 
-    private CompletableFuture<HpaWrite> look(FleetMember member) {
+    private CompletableFuture<HpaWrite> plan(FleetMember member) {
         return look(member, 1);
     }
 
     /** Retries a dry run that conflicts, because the HPA controller updates the object constantly. */
-    private CompletableFuture<HpaWrite> look(FleetMember member, int times) {
+    private CompletableFuture<HpaWrite> look(FleetMember member, int attempt) {
         return survey(member)
                 .exceptionallyCompose(failure -> Causes.of(failure) instanceof KubeException kube
                                 && kube.reason() == Reason.CONFLICT
-                                && times < MOST_LOOKS
-                        ? look(member, times + 1)
+                                && attempt < MAX_ATTEMPTS
+                        ? look(member, attempt + 1)
                         : CompletableFuture.failedFuture(failure));
     }
 
     private CompletableFuture<HpaWrite> survey(FleetMember member) {
         return new HpaSurvey(member.cluster(), policy.namespace())
                 .of(policy.app())
-                .thenCompose(seen -> judge(member, seen));
+                .thenCompose(context -> prepareWrite(member, context));
     }
 
-    private CompletableFuture<HpaWrite> judge(FleetMember member, HpaContext seen) {
-        List<String> conflicts = new ArrayList<>(seen.conflicts(policy));
+    private CompletableFuture<HpaWrite> prepareWrite(FleetMember member, HpaContext context) {
+        List<String> conflicts = new ArrayList<>(context.conflicts(policy));
         if (args.shrink() == Shrink.REFUSE) {
-            seen.shrinks(policy).ifPresent(conflicts::add);
+            context.shrinks(policy).ifPresent(conflicts::add);
         }
         return conflicts.isEmpty()
-                ? HpaWrite.of(member.cluster(), policy, seen)
+                ? HpaWrite.of(member.cluster(), policy, context)
                 : CompletableFuture.failedFuture(new RefusedException(String.join("; ", conflicts)));
     }
 
-    private synchronized Void seen(FleetMember member, HpaWrite write, Throwable failure) {
+    private synchronized Void onPlanned(FleetMember member, HpaWrite write, Throwable failure) {
         if (failure == null) {
             writes.put(member.name(), write);
         } else {
@@ -121,7 +121,7 @@ final class HpaPolicyRun extends AbstractTask {
                     "nothing was changed: " + String.join("\n  ", problems),
                     result()));
         }
-        members.forEach(member -> told(member.name(), writes.get(member.name())));
+        members.forEach(member -> logChanges(member.name(), writes.get(member.name())));
         CompletableFuture<Void> all = CompletableFuture.completedFuture(null);
         for (FleetMember member : members) {
             all = all.thenCompose(before -> write(member, writes.get(member.name()), 1));
@@ -132,19 +132,19 @@ final class HpaPolicyRun extends AbstractTask {
     private StepOutcome ended() {
         return stoppedBy == null
                 ? new StepOutcome(Status.SUCCESS, "", result())
-                : new StepOutcome(Status.ABORTED, "stopped by " + stoppedBy + "; " + sofar(), result());
+                : new StepOutcome(Status.ABORTED, "stopped by " + stoppedBy + "; " + describeProgress(), result());
     }
 
-    private String sofar() {
+    private String describeProgress() {
         List<String> names =
                 done.stream().map(each -> (String) each.get("cluster")).toList();
         return "done by then: " + (names.isEmpty() ? "none" : String.join(", ", names))
                 + ". Running hpaPolicy again does the rest";
     }
 
-    private void told(String cluster, HpaWrite write) {
-        String what = write.changes().isEmpty() ? "is as wanted" : args.dryRun() ? "would change" : "changes";
-        host.log("[" + cluster + "] autoscaler of " + policy.app() + " " + what + "; " + write.running()
+    private void logChanges(String cluster, HpaWrite write) {
+        String summary = write.changes().isEmpty() ? "is as wanted" : args.dryRun() ? "would change" : "changes";
+        host.log("[" + cluster + "] autoscaler of " + policy.app() + " " + summary + "; " + write.running()
                 + " pods run now");
         write.changes().forEach(line -> host.log("[" + cluster + "]   " + line));
         remarks(cluster, write.remarks());
@@ -154,7 +154,7 @@ final class HpaPolicyRun extends AbstractTask {
         remarks.forEach(line -> host.log("[" + cluster + "] " + line));
     }
 
-    private CompletableFuture<Void> write(FleetMember member, HpaWrite write, int look) {
+    private CompletableFuture<Void> write(FleetMember member, HpaWrite write, int attempt) {
         if (stoppedBy != null) {
             return CompletableFuture.completedFuture(null);
         }
@@ -166,7 +166,7 @@ final class HpaPolicyRun extends AbstractTask {
         return write.write(member.cluster())
                 .thenCompose(written -> followFailover(member, written))
                 .thenAccept(followed -> ended(member, write))
-                .exceptionallyCompose(failure -> again(member, write, look, Causes.of(failure)));
+                .exceptionallyCompose(failure -> retry(member, write, attempt, Causes.of(failure)));
     }
 
     /** A failed-over app may have moved back between the read and the write, which would leave the minimum too high. */
@@ -183,46 +183,46 @@ final class HpaPolicyRun extends AbstractTask {
     }
 
     /** After a conflict or a write with an unknown result, reads the cluster and plans the write again. */
-    private CompletableFuture<Void> again(FleetMember member, HpaWrite before, int look, Throwable cause) {
-        if (!(cause instanceof KubeException kube) || !mayPass(kube) || look == MOST_LOOKS) {
+    private CompletableFuture<Void> retry(FleetMember member, HpaWrite before, int attempt, Throwable cause) {
+        if (!(cause instanceof KubeException kube) || !isRetryable(kube) || attempt == MAX_ATTEMPTS) {
             return CompletableFuture.failedFuture(new IllegalStateException(inCluster(member, cause), cause));
         }
         CompletableFuture<Void> waited = new CompletableFuture<>();
-        host.scheduler().after(pause(kube, look), () -> waited.complete(null));
-        return waited.thenCompose(now -> look(member))
+        host.scheduler().after(retryDelay(kube, attempt), () -> waited.complete(null));
+        return waited.thenCompose(now -> plan(member))
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
                         new IllegalStateException(inCluster(member, Causes.of(failure)), Causes.of(failure))))
-                .thenCompose(fresh -> {
+                .thenCompose(replanned -> {
                     remarks(
                             member.name(),
-                            fresh.remarks().stream()
+                            replanned.remarks().stream()
                                     .filter(line -> !before.remarks().contains(line))
                                     .toList());
-                    return write(member, fresh, look + 1);
+                    return write(member, replanned, attempt + 1);
                 });
     }
 
-    private static boolean mayPass(KubeException cause) {
+    private static boolean isRetryable(KubeException cause) {
         return cause.passing() || cause.reason() == Reason.ALREADY_EXISTS || cause.reason() == Reason.NOT_FOUND;
     }
 
-    private static Duration pause(KubeException cause, int look) {
-        return cause.status() == 409 ? Duration.ZERO : cause.retryAfter().orElse(Duration.ofSeconds(2L * look));
+    private static Duration retryDelay(KubeException cause, int attempt) {
+        return cause.status() == 409 ? Duration.ZERO : cause.retryAfter().orElse(Duration.ofSeconds(2L * attempt));
     }
 
     private void ended(FleetMember member, HpaWrite write) {
-        Map<String, Object> one = new LinkedHashMap<>();
-        one.put("cluster", member.name());
-        one.put("action", write.action());
-        one.put("changes", write.changes());
-        one.put("remarks", write.remarks());
-        done.add(one);
+        Map<String, Object> entry = new LinkedHashMap<>();
+        entry.put("cluster", member.name());
+        entry.put("action", write.action());
+        entry.put("changes", write.changes());
+        entry.put("remarks", write.remarks());
+        done.add(entry);
     }
 
     private StepOutcome failed(Throwable cause) {
         // Never REFUSED, because earlier clusters may already have been changed.
         Status end = Status.of(Stream.ofNullable(cause.getCause()).toList(), Status.FAILURE);
-        return new StepOutcome(end, cause.getMessage() + "; " + sofar(), result());
+        return new StepOutcome(end, cause.getMessage() + "; " + describeProgress(), result());
     }
 
     private Map<String, Object> result() {

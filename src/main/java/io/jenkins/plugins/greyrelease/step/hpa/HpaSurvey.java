@@ -29,10 +29,10 @@ final class HpaSurvey {
      * objects.
      */
     CompletableFuture<HpaContext> of(String app) {
-        return cluster.get(Kind.DEPLOYMENT, namespace, app).thenCompose(this::around);
+        return cluster.get(Kind.DEPLOYMENT, namespace, app).thenCompose(this::readContext);
     }
 
-    private CompletableFuture<HpaContext> around(Deployment deployment) {
+    private CompletableFuture<HpaContext> readContext(Deployment deployment) {
         var pods = list(Kind.POD, deployment.getSpec().getSelector());
         var hpas = list(Kind.HPA, Selector.EVERYTHING);
         var scaled = list(Kind.SCALED_OBJECT, Selector.EVERYTHING);

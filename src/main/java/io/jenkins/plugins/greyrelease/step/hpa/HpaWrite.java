@@ -27,8 +27,8 @@ import java.util.concurrent.CompletableFuture;
  * @param remarks notes for the user
  */
 record HpaWrite(
-        Optional<HorizontalPodAutoscaler> present,
-        HorizontalPodAutoscaler wanted,
+        Optional<HorizontalPodAutoscaler> existing,
+        HorizontalPodAutoscaler desired,
         int running,
         List<String> changes,
         List<String> remarks) {
@@ -43,8 +43,8 @@ record HpaWrite(
      * not support.
      */
     static CompletableFuture<HpaWrite> of(Cluster cluster, HpaPolicy policy, HpaContext seen) {
-        Optional<HorizontalPodAutoscaler> present = seen.present();
-        Placement placement = MoveLabels.read(cluster.name(), seen.deployment(), present.isPresent());
+        Optional<HorizontalPodAutoscaler> existing = seen.present();
+        Placement placement = MoveLabels.read(cluster.name(), seen.deployment(), existing.isPresent());
         int minimum = GuestMinimum.needed(policy.rules().min(), placement);
         if (placement.guestPods() > 0 && placement.required() > policy.rules().max()) {
             return CompletableFuture.failedFuture(new RefusedException("max: "
@@ -53,48 +53,48 @@ record HpaWrite(
                     + " runs for " + String.join(", ", placement.guests().keySet())
                     + " after a failover. Raise max, or return the app first"));
         }
-        HorizontalPodAutoscaler wanted =
-                GuestMinimum.withOwn(policy.wanted(present), policy.rules().min(), placement);
-        return write(cluster, present, wanted, WriteOptions.DRY_RUN).thenApply(admitted -> {
+        HorizontalPodAutoscaler desired =
+                GuestMinimum.withOwn(policy.wanted(existing), policy.rules().min(), placement);
+        return write(cluster, existing, desired, WriteOptions.DRY_RUN).thenApply(admitted -> {
             List<String> remarks = new ArrayList<>(seen.remarks(policy));
             if (minimum != policy.rules().min()) {
                 remarks.add("because of a failover, the minimum is "
-                        + wanted.getSpec().getMinReplicas() + ". It will be "
+                        + desired.getSpec().getMinReplicas() + ". It will be "
                         + policy.rules().min() + " after the app has returned");
             }
-            if (!tolerates(admitted)) {
+            if (!hasTolerance(admitted)) {
                 remarks.add("this cluster leaves the tolerance out (the API has it since 1.33, behind the gate"
                         + " HPAConfigurableTolerance): its own tolerance holds, 10% if nobody changed it");
             }
-            List<String> changes = new ArrayList<>(SpecDiff.lines(present.orElse(null), admitted));
-            present.map(GuestMinimum::own)
+            List<String> changes = new ArrayList<>(SpecDiff.lines(existing.orElse(null), admitted));
+            existing.map(GuestMinimum::own)
                     .filter(own -> changes.isEmpty() && own != policy.rules().min())
                     .ifPresent(own -> changes.add("minReplicas after the failover: " + own + " -> "
                             + policy.rules().min()));
-            return new HpaWrite(present, wanted, seen.running(), changes, remarks);
+            return new HpaWrite(existing, desired, seen.replicas(), changes, remarks);
         });
     }
 
     /** Sends the write, guarded by the resourceVersion that was read. */
     CompletableFuture<HorizontalPodAutoscaler> write(Cluster cluster) {
-        return write(cluster, present, wanted, WriteOptions.FOR_REAL);
+        return write(cluster, existing, desired, WriteOptions.FOR_REAL);
     }
 
     /** {@code created}, {@code updated} or {@code unchanged}. */
     String action() {
-        return present.isEmpty() ? "created" : changes.isEmpty() ? "unchanged" : "updated";
+        return existing.isEmpty() ? "created" : changes.isEmpty() ? "unchanged" : "updated";
     }
 
     private static CompletableFuture<HorizontalPodAutoscaler> write(
             Cluster cluster,
-            Optional<HorizontalPodAutoscaler> present,
-            HorizontalPodAutoscaler wanted,
+            Optional<HorizontalPodAutoscaler> existing,
+            HorizontalPodAutoscaler desired,
             WriteOptions options) {
-        return present.map(seen -> cluster.update(Kind.HPA, seen, wanted, options))
-                .orElseGet(() -> cluster.create(Kind.HPA, wanted, options));
+        return existing.map(seen -> cluster.update(Kind.HPA, seen, desired, options))
+                .orElseGet(() -> cluster.create(Kind.HPA, desired, options));
     }
 
-    private static boolean tolerates(HorizontalPodAutoscaler admitted) {
+    private static boolean hasTolerance(HorizontalPodAutoscaler admitted) {
         HPAScalingRules up = admitted.getSpec().getBehavior() == null
                 ? null
                 : admitted.getSpec().getBehavior().getScaleUp();

@@ -48,8 +48,9 @@ sealed interface BaseSource {
                         : host.readFile(docker)
                                 .<BaseSource>thenApply(text -> new Docker(definition, docker, text))
                                 .exceptionally(other -> {
-                                    throw new RefusedException("definition: neither " + yaml + " nor " + docker
-                                            + " can be read: " + Causes.words(failure) + "; " + Causes.words(other));
+                                    throw new RefusedException(
+                                            "definition: neither " + yaml + " nor " + docker + " can be read: "
+                                                    + Causes.describe(failure) + "; " + Causes.describe(other));
                                 }))
                 .thenCompose(source -> source);
     }

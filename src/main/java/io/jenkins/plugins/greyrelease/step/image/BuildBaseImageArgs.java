@@ -109,23 +109,23 @@ public record BuildBaseImageArgs(
 
     @Override
     public RunningTask run(StepEnvironment host, List<FleetMember> members, TaskRunner.Rules rules) {
-        return new ImageRun(host, bench -> {
+        return new ImageRun(host, context -> {
             ImageDestination destination = ImageDestination.of(host.registries(), registry);
             return BaseSource.read(host, definition)
                     .thenApply(source -> source instanceof BaseSource.Docker docker
-                            ? DockerfileTask.prepared(host, bench, destination, this, docker, rules)
-                            : prepared(bench, destination, source));
+                            ? DockerfileTask.prepared(host, context, destination, this, docker, rules)
+                            : prepared(context, destination, source));
         });
     }
 
-    private ImageRun.Work prepared(BuildContext bench, ImageDestination destination, BaseSource source) {
+    private ImageRun.Work prepared(BuildContext context, ImageDestination destination, BaseSource source) {
         if (cluster.isPresent() || !allow.isEmpty()) {
             throw new RefusedException((cluster.isPresent() ? "cluster" : "allow") + ": is for Dockerfiles, and "
                     + definition + " has an " + BaseDefinitionReader.FILE);
         }
         BaseDefinition read = BaseDefinitionReader.read(definition, source.text());
         BaseImageBuild build =
-                new BaseImageBuild(bench, destination, new BaseImageBuild.Request(type, read, tag, release, origin));
+                new BaseImageBuild(context, destination, new BaseImageBuild.Request(type, read, tag, release, origin));
         return new ImageRun.Work(build::build, build::status);
     }
 }

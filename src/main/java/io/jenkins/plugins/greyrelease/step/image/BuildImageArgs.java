@@ -111,7 +111,7 @@ public record BuildImageArgs(AppImageBuild.Request request, Optional<String> reg
         AppImageBuild.Request request = new AppImageBuild.Request(
                 reader.get(APP),
                 reader.get(TAG),
-                stands(reader),
+                baseChoice(reader),
                 new Content(
                         reader.get(ARTIFACT).orElse(""),
                         reader.find(INTO),
@@ -127,7 +127,7 @@ public record BuildImageArgs(AppImageBuild.Request request, Optional<String> reg
             reader.misplaced("configInto: says where 'config' goes, and 'config' is not given");
         }
         Optional<String> registry = reader.find(ImageParameters.REGISTRY);
-        refuseBases(reader, request, registry);
+        rejectBaseRepositories(reader, request, registry);
         reader.end();
         return new BuildImageArgs(request, registry);
     }
@@ -136,7 +136,8 @@ public record BuildImageArgs(AppImageBuild.Request request, Optional<String> reg
      * Rejects the repositories of base images, which only {@code buildBaseImage} may write. The check includes the part
      * of the path that comes from {@code registry}.
      */
-    private static void refuseBases(ArgumentReader reader, AppImageBuild.Request request, Optional<String> registry) {
+    private static void rejectBaseRepositories(
+            ArgumentReader reader, AppImageBuild.Request request, Optional<String> registry) {
         String repository = ImageDestination.path(registry, request.app());
         BaseImages.type(repository)
                 .ifPresent(type -> reader.problem(
@@ -145,7 +146,7 @@ public record BuildImageArgs(AppImageBuild.Request request, Optional<String> reg
                                 + "' are, and those are built by buildBaseImage; give the application another name"));
     }
 
-    private static Stands stands(ArgumentReader reader) {
+    private static Stands baseChoice(ArgumentReader reader) {
         boolean type = reader.has(TYPE);
         if (type == reader.has(BASE)) {
             reader.problem(
@@ -164,7 +165,7 @@ public record BuildImageArgs(AppImageBuild.Request request, Optional<String> reg
             String key = text.substring(0, Math.max(equals, 0)).strip();
             if (key.isEmpty()) {
                 argument.bad("'" + text + "' must be key=value");
-            } else if (ImageLabels.isOurs(key)) {
+            } else if (ImageLabels.isReserved(key)) {
                 argument.bad("'" + key + "' is written by the build itself; see 'source', 'revision', 'created'");
             } else if (labels.put(key, text.substring(equals + 1).strip()) != null) {
                 argument.bad("'" + key + "' is there twice");
@@ -189,8 +190,8 @@ public record BuildImageArgs(AppImageBuild.Request request, Optional<String> reg
 
     @Override
     public RunningTask run(StepEnvironment host, List<FleetMember> members, TaskRunner.Rules rules) {
-        return new ImageRun(host, bench -> {
-            AppImageBuild build = new AppImageBuild(bench, ImageDestination.of(host.registries(), registry), request);
+        return new ImageRun(host, context -> {
+            AppImageBuild build = new AppImageBuild(context, ImageDestination.of(host.registries(), registry), request);
             return CompletableFuture.completedFuture(new ImageRun.Work(build::build, build::status));
         });
     }

@@ -23,7 +23,7 @@ final class DockerfileTask {
     /** @throws RefusedException if no cluster is configured for builds, or the run may not build in that cluster */
     static ImageRun.Work prepared(
             StepEnvironment host,
-            BuildContext bench,
+            BuildContext context,
             ImageDestination destination,
             BuildBaseImageArgs args,
             BaseSource.Docker source,
@@ -32,10 +32,11 @@ final class DockerfileTask {
         String cluster = args.cluster().orElse(configured.cluster());
         Fleet fleet = host.fleet();
         FleetMember member = fleet.member(cluster).orElseThrow(() -> {
-            Fleet known = KnownFleet.of(
+            Fleet visible = KnownFleet.of(
                     fleet, List.of(cluster), names -> rules.problems(configured.namespace(), names, List.of()));
             return new RefusedException("cluster: no cluster is named '" + cluster + "'"
-                    + ProcessNames.hint(cluster, known.shown()) + "; there are " + String.join(", ", known.shown()));
+                    + ProcessNames.hint(cluster, visible.visibleNames()) + "; there are "
+                    + String.join(", ", visible.visibleNames()));
         });
         if (!member.allows(configured.namespace())) {
             throw new RefusedException(
@@ -50,7 +51,7 @@ final class DockerfileTask {
             throw new RefusedException(source.file() + ": Dockerfiles are built in namespace " + configured.namespace()
                     + " of cluster " + member.name() + ":\n" + String.join("\n", problems));
         }
-        BuildCluster site = new BuildCluster(
+        BuildCluster buildCluster = new BuildCluster(
                 member,
                 configured,
                 host.registries(),
@@ -58,8 +59,8 @@ final class DockerfileTask {
                 host.ids(),
                 host.run().id());
         DockerBuild build = new DockerBuild(
-                bench,
-                site,
+                context,
+                buildCluster,
                 destination,
                 new DockerBuild.Request(
                         args.type(),
@@ -73,13 +74,14 @@ final class DockerfileTask {
     }
 
     private static BuildsSpec configured(StepEnvironment host, BuildBaseImageArgs args, BaseSource.Docker source) {
-        String why = source.file() + ": Dockerfiles are built by a Job in a cluster, and ";
+        String prefix = source.file() + ": Dockerfiles are built by a Job in a cluster, and ";
         BuildsSpec configured = host.fleet()
                 .builds()
-                .orElseThrow(() -> new RefusedException(why + "none is configured for that: add 'builds' to the fleet ("
-                        + ExternalServices.WHERE + "; docs/images.md), or write an image.yaml"));
-        configured.obstacle(args.cluster().isPresent()).ifPresent(wrong -> {
-            throw new RefusedException(why + "the place for it ('builds') " + wrong.words());
+                .orElseThrow(
+                        () -> new RefusedException(prefix + "none is configured for that: add 'builds' to the fleet ("
+                                + ExternalServices.CONFIG_LOCATION + "; docs/images.md), or write an image.yaml"));
+        configured.blockingErrors(args.cluster().isPresent()).ifPresent(problem -> {
+            throw new RefusedException(prefix + "the place for it ('builds') " + problem.describe());
         });
         return configured;
     }

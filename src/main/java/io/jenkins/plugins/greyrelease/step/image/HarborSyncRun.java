@@ -44,7 +44,7 @@ final class HarborSyncRun implements RunningTask {
     /**
      * The minimum time granted after a restart, even past the deadline, because the image may have arrived meanwhile.
      */
-    private static final Duration LAST_LOOK = Duration.ofMinutes(1);
+    private static final Duration MIN_WAIT_AFTER_RESTART = Duration.ofMinutes(1);
 
     private final StepEnvironment host;
     private final HarborSyncArgs args;
@@ -64,20 +64,21 @@ final class HarborSyncRun implements RunningTask {
         if (!problems.isEmpty()) {
             return CompletableFuture.completedFuture(refused(String.join("\n", problems)));
         }
-        return baseIsWhole(source.get()).thenCompose(fine -> found(registries, source.get(), meant()));
+        return checkBaseTag(source.get()).thenCompose(fine -> resolveAndCopy(registries, source.get(), pinnedImage()));
     }
 
-    private CompletableFuture<StepOutcome> found(Registries registries, Registry source, ImageRef meant) {
-        return source.resolve(meant.repository(), meant.reference())
+    private CompletableFuture<StepOutcome> resolveAndCopy(Registries registries, Registry source, ImageRef requested) {
+        return source.resolve(requested.repository(), requested.reference())
                 .handle((found, failure) -> {
                     if (failure != null) {
-                        return CompletableFuture.completedFuture(refused("which digest " + meant
-                                + " stands for could not be found out: " + Causes.words(failure)));
+                        return CompletableFuture.completedFuture(refused("which digest " + requested
+                                + " stands for could not be found out: " + Causes.describe(failure)));
                     }
                     return found.map(Descriptor::digest)
-                            .map(digest -> kept(meant, digest).thenCompose(done -> bring(registries, source, digest)))
+                            .map(digest -> storeDigest(requested, digest)
+                                    .thenCompose(done -> copy(registries, source, digest)))
                             .orElseGet(() -> CompletableFuture.completedFuture(refused("registry " + source.name()
-                                    + " has no image " + meant + "; check its name, or build it first")));
+                                    + " has no image " + requested + "; check its name, or build it first")));
                 })
                 .thenCompose(outcome -> outcome);
     }
@@ -86,7 +87,7 @@ final class HarborSyncRun implements RunningTask {
      * Rejects a base image whose tag does not resolve to the given digest, because all copies of a base image must have
      * the same tags.
      */
-    private CompletableFuture<Void> baseIsWhole(Registry source) {
+    private CompletableFuture<Void> checkBaseTag(Registry source) {
         ImageRef image = args.image();
         if (BaseImages.type(image.repository()).isEmpty()
                 || image.tag().isEmpty()
@@ -106,7 +107,7 @@ final class HarborSyncRun implements RunningTask {
     }
 
     /** Returns the image, pinned to the digest that this step stored before a restart, if any. */
-    private ImageRef meant() {
+    private ImageRef pinnedImage() {
         Optional<ImageRef> before =
                 host.kept(TagResolver.note(args.image())).map(Digest::of).map(args.image()::at);
         before.ifPresent(image -> host.log("goes on with " + image + ", as it was when this step began"));
@@ -114,15 +115,15 @@ final class HarborSyncRun implements RunningTask {
     }
 
     /** Stores the tag's digest before anything is copied. */
-    private CompletableFuture<Void> kept(ImageRef meant, Digest digest) {
-        if (meant.digest().isPresent()) {
+    private CompletableFuture<Void> storeDigest(ImageRef requested, Digest digest) {
+        if (requested.digest().isPresent()) {
             return CompletableFuture.completedFuture(null);
         }
-        host.log(meant + " is " + digest + " now: that is what is brought");
-        return host.keep(TagResolver.note(meant), digest.toString());
+        host.log(requested + " is " + digest + " now: that is what is brought");
+        return host.keep(TagResolver.note(requested), digest.toString());
     }
 
-    private List<String> problems(Registries registries, boolean reached) {
+    private List<String> problems(Registries registries, boolean sourceConfigured) {
         List<String> problems = new ArrayList<>();
         List<String> known = registries.all().stream().map(Member::name).toList();
         args.to().stream()
@@ -130,7 +131,7 @@ final class HarborSyncRun implements RunningTask {
                 .map(name -> "to: there is no registry '" + name + "'" + ProcessNames.hint(name, known)
                         + (known.isEmpty() ? "; none is configured" : " (there are: " + String.join(", ", known) + ")"))
                 .forEach(problems::add);
-        if (!reached) {
+        if (!sourceConfigured) {
             problems.add("image: " + args.image() + " is in no registry that is configured; there are: "
                     + (known.isEmpty() ? "none" : String.join(", ", known)));
         }
@@ -142,11 +143,11 @@ final class HarborSyncRun implements RunningTask {
         return problems;
     }
 
-    private CompletableFuture<StepOutcome> bring(Registries registries, Registry source, Digest digest) {
-        Map<String, RegistryEndpoint> sites = new TreeMap<>();
+    private CompletableFuture<StepOutcome> copy(Registries registries, Registry source, Digest digest) {
+        Map<String, RegistryEndpoint> endpoints = new TreeMap<>();
         Map<String, String> upstreams = new TreeMap<>();
         registries.all().forEach(member -> {
-            sites.put(member.name(), site(member));
+            endpoints.put(member.name(), endpoint(member));
             member.spec().upstream().ifPresent(upstream -> upstreams.put(member.name(), upstream));
         });
         String from = registries
@@ -154,7 +155,7 @@ final class HarborSyncRun implements RunningTask {
                 .map(Member::name)
                 .orElseGet(() -> {
                     String host = args.image().registry();
-                    sites.put(host, new RegistryEndpoint(host, "https://" + host, source, Optional.empty()));
+                    endpoints.put(host, new RegistryEndpoint(host, "https://" + host, source, Optional.empty()));
                     return host;
                 });
         SyncRequest request = new SyncRequest(
@@ -162,25 +163,25 @@ final class HarborSyncRun implements RunningTask {
                 digest,
                 args.image().tag().stream().toList(),
                 args.via(),
-                StepDeadline.left(host, args.timeout(), LAST_LOOK),
+                StepDeadline.left(host, args.timeout(), MIN_WAIT_AFTER_RESTART),
                 args.maxSeverity(),
                 args.signed());
-        ImageSync begins = new ImageSync(
+        ImageSync prepared = new ImageSync(
                 request,
                 CopyPlan.of(from, args.to(), upstreams),
-                sites,
+                endpoints,
                 new ImageSync.Surroundings(host.scheduler(), host.ids(), host::log));
         synchronized (this) {
             if (stoppedBy != null) {
                 return CompletableFuture.completedFuture(new StepOutcome(
                         Status.ABORTED, "stopped by " + stoppedBy + " before anything was copied", Map.of()));
             }
-            sync = begins;
+            sync = prepared;
         }
-        return begins.run().thenApply(outcomes -> outcome(registries, digest, outcomes));
+        return prepared.run().thenApply(outcomes -> outcome(registries, digest, outcomes));
     }
 
-    private static RegistryEndpoint site(Member member) {
+    private static RegistryEndpoint endpoint(Member member) {
         URI url = URI.create(member.spec().address());
         Harbor harbor = new Harbor(member.name(), url, member.login(), member.client());
         return new RegistryEndpoint(member.name(), member.spec().url(), member.registry(), Optional.of(harbor));
@@ -198,11 +199,11 @@ final class HarborSyncRun implements RunningTask {
                 boolean named = HttpFailure.in(failure.failure())
                         .filter(http -> http.system().equals(registry))
                         .isPresent();
-                problems.add((named ? "" : registry + ": ") + failure.why());
+                problems.add((named ? "" : registry + ": ") + failure.reason());
             } else if (outcome instanceof CopyOutcome.NotTried<SyncedImage> notTried) {
                 failed.add(to);
                 problems.add("registry " + to + ": was not tried, since it gets the image from registry "
-                        + notTried.because() + ", where it did not arrive");
+                        + notTried.failedUpstream() + ", where it did not arrive");
             }
         }
         args.to().stream()
@@ -219,12 +220,12 @@ final class HarborSyncRun implements RunningTask {
     }
 
     private String reference(Member member, Digest digest) {
-        ImageRef there = args.image().in(member.spec().host()).at(digest);
-        return there.toString();
+        ImageRef copied = args.image().in(member.spec().host()).at(digest);
+        return copied.toString();
     }
 
-    private StepOutcome refused(String why) {
-        return new StepOutcome(Status.REFUSED, why, Map.of());
+    private StepOutcome refused(String reason) {
+        return new StepOutcome(Status.REFUSED, reason, Map.of());
     }
 
     @Override

@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 final class ImageRun implements RunningTask {
     private final StepEnvironment host;
     private final Function<BuildContext, CompletableFuture<Work>> prepare;
-    private final BuildCancellation halt = new BuildCancellation();
+    private final BuildCancellation cancellation = new BuildCancellation();
     private volatile Work work;
 
     /**
@@ -39,10 +39,11 @@ final class ImageRun implements RunningTask {
 
     @Override
     public CompletableFuture<StepOutcome> start() {
-        BuildContext bench = new BuildContext(host::base, host.registries().trees(), host::layers, host::log, halt);
+        BuildContext context =
+                new BuildContext(host::base, host.registries().trees(), host::layers, host::log, cancellation);
         CompletableFuture<BuiltImage> built;
         try {
-            built = prepare.apply(bench).thenCompose(ready -> {
+            built = prepare.apply(context).thenCompose(ready -> {
                 work = ready;
                 return ready.build().get();
             });
@@ -59,7 +60,7 @@ final class ImageRun implements RunningTask {
             return new StepOutcome(Status.SUCCESS, "", built.image().toString());
         }
         Throwable cause = Causes.of(failure);
-        if (halt.by().isPresent() && cause instanceof BuildFailure) {
+        if (cancellation.by().isPresent() && cause instanceof BuildFailure) {
             return new StepOutcome(Status.ABORTED, cause.getMessage(), Map.of());
         }
         throw new CompletionException(cause);
@@ -67,12 +68,12 @@ final class ImageRun implements RunningTask {
 
     @Override
     public void stop(String by) {
-        halt.stop(by);
+        cancellation.stop(by);
     }
 
     @Override
     public String status() {
-        Work begun = work;
-        return begun == null ? "reads what to build" : begun.status().get();
+        Work started = work;
+        return started == null ? "reads what to build" : started.status().get();
     }
 }

@@ -75,9 +75,9 @@ final class ClusterLabeler {
         this.reader = new WorkloadReader(cluster, host::log);
         this.targets = List.copyOf(targets);
         this.force = force;
-        LeaseKeeper.Place place = new LeaseKeeper.Place(
+        LeaseKeeper.Place leaseLocation = new LeaseKeeper.Place(
                 cluster, LEASE_NAMESPACE, LEASE, LEASE + "-" + host.ids().next(10));
-        this.lease = new LeaseKeeper(place, host.scheduler(), host.ids(), serial);
+        this.lease = new LeaseKeeper(leaseLocation, host.scheduler(), host.ids(), serial);
     }
 
     /** Returns the risks of the changes, without changing anything. */
@@ -87,7 +87,7 @@ final class ClusterLabeler {
 
     /** Completes when a new read shows the desired labels on all nodes, or after {@link #stop}. */
     CompletableFuture<Void> apply() {
-        lease.acquire(this::logHolder, this::leaseFailed).thenRun(() -> begin(true));
+        lease.acquire(this::logHolder, this::leaseFailed).thenRun(() -> start(true));
         return done.handleAsync((nothing, failure) -> unlock(failure), serial)
                 .thenCompose(unlocked -> unlocked)
                 .thenCompose(unlocked -> done);
@@ -123,8 +123,8 @@ final class ClusterLabeler {
     }
 
     private void logHolder() {
-        if (!started && !lease.other().equals(leaseHolder)) {
-            leaseHolder = lease.other();
+        if (!started && !lease.otherHolder().equals(leaseHolder)) {
+            leaseHolder = lease.otherHolder();
             log("waits for another nodeLabels run, which holds the Lease " + LEASE_NAMESPACE + "/" + LEASE);
         }
     }
@@ -138,13 +138,13 @@ final class ClusterLabeler {
                     + ", so another nodeLabels run may work at the same time. Grant the role in "
                     + Role.NODE_LABEL_CHECKS.file());
             serial.execute(lease::giveUp);
-            begin(false);
+            start(false);
         } else if (++leaseFailures == MAX_LEASE_FAILURES) {
             done.completeExceptionally(failure);
         }
     }
 
-    private void begin(boolean withLease) {
+    private void start(boolean withLease) {
         if (!started && !done.isDone()) {
             started = true;
             locked = withLease;
@@ -209,7 +209,7 @@ final class ClusterLabeler {
     private void writeNext() {
         if (stopped) {
             done.complete(null);
-        } else if (locked && !lease.fresh()) {
+        } else if (locked && !lease.isRecentlyRenewed()) {
             throw failure("the Lease " + LEASE_NAMESPACE + "/" + LEASE + " could not be renewed");
         } else if (queue.isEmpty()) {
             readNodes(() -> {});

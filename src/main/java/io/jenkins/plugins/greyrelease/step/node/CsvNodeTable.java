@@ -181,7 +181,7 @@ final class CsvNodeTable {
         for (int position : positions.labels().values()) {
             String value = position < 0 ? "" : row.cells().get(position);
             SpreadsheetValues.suspicion(value)
-                    .filter(what -> LabelText.isValue(value))
+                    .filter(suspicion -> LabelText.isValue(value))
                     .ifPresent(what -> problem(
                             row,
                             "'" + value + "' looks like " + what + ". Correct the cell and format the column as text."

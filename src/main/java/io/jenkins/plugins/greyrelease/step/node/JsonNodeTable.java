@@ -60,8 +60,8 @@ final class JsonNodeTable {
                 table.problem(":" + line() + ": a second JSON document starts here. Put all nodes into one list");
             }
         } catch (StreamConstraintsException e) {
-            table.problem(":" + line() + ": has a value that is too long, or is nested more than " + YamlReader.DEEPEST
-                    + " levels deep");
+            table.problem(":" + line() + ": has a value that is too long, or is nested more than "
+                    + YamlReader.MAX_DEPTH + " levels deep");
         } catch (JsonProcessingException e) {
             JsonLocation at = parser.currentLocation();
             table.problem(": is no JSON: "
@@ -137,7 +137,7 @@ final class JsonNodeTable {
     private void skipValue() throws IOException {
         int open = parser.currentToken().isStructStart() ? 1 : 0;
         while (open > 0) {
-            if (parser.getParsingContext().getNestingDepth() > YamlReader.DEEPEST) {
+            if (parser.getParsingContext().getNestingDepth() > YamlReader.MAX_DEPTH) {
                 throw new StreamConstraintsException("too deep");
             }
             JsonToken token = parser.nextToken();

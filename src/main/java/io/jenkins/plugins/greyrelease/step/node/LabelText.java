@@ -10,7 +10,7 @@ final class LabelText {
             "([a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?");
     private static final Pattern VALUE = Pattern.compile("([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?");
     /** The kubelet sets these labels, and scheduling depends on them. */
-    private static final Set<String> KUBELETS =
+    private static final Set<String> KUBELET_KEYS =
             Set.of("kubernetes.io/hostname", "kubernetes.io/os", "kubernetes.io/arch");
 
     private LabelText() {}
@@ -24,12 +24,12 @@ final class LabelText {
     }
 
     /** Returns an error message if the key is invalid or reserved. */
-    static Optional<String> wrongKey(String key) {
+    static Optional<String> keyError(String key) {
         if (malformed(key).isPresent()) {
             return malformed(key);
         }
-        return KUBELETS.contains(key) || key.startsWith("grey-release/")
-                ? Optional.of("'" + key + "' is set by " + (KUBELETS.contains(key) ? "the kubelet" : "Grey Release")
+        return KUBELET_KEYS.contains(key) || key.startsWith("grey-release/")
+                ? Optional.of("'" + key + "' is set by " + (KUBELET_KEYS.contains(key) ? "the kubelet" : "Grey Release")
                         + ", and by nobody else")
                 : Optional.empty();
     }

@@ -19,12 +19,12 @@ import java.util.stream.Collectors;
 record NodeChange(String cluster, String node, Map<String, String> before, Map<String, String> after) {
 
     /** Returns empty if the node already has the desired labels. */
-    static Optional<NodeChange> of(String cluster, Node node, Map<String, String> wanted) {
-        Map<String, String> has = labels(node);
+    static Optional<NodeChange> of(String cluster, Node node, Map<String, String> desired) {
+        Map<String, String> current = labels(node);
         Map<String, String> before = new TreeMap<>();
         Map<String, String> after = new TreeMap<>();
-        wanted.forEach((label, value) -> {
-            String old = has.getOrDefault(label, "");
+        desired.forEach((label, value) -> {
+            String old = current.getOrDefault(label, "");
             if (!old.equals(value)) {
                 before.put(label, old);
                 after.put(label, value);
@@ -69,7 +69,7 @@ record NodeChange(String cluster, String node, Map<String, String> before, Map<S
     }
 
     /** Returns a description such as {@code gd9-a-node-1: rack r11 → r12, type none → large}. */
-    String words() {
+    String describe() {
         return node + ": "
                 + after.entrySet().stream()
                         .map(each -> each.getKey() + " " + words(before.get(each.getKey()), each.getValue()))

@@ -69,12 +69,12 @@ public record NodeLabelsArgs(
     private static Map<String, String> columns(Argument argument) {
         Map<String, String> columns = new LinkedHashMap<>();
         for (String each : argument.texts()) {
-            String[] two = each.split("=", 2);
-            String column = two[0].strip();
-            String label = two[two.length - 1].strip();
-            Optional<String> wrong = LabelText.wrongKey(label);
-            if (wrong.isPresent()) {
-                argument.bad(wrong.get());
+            String[] pair = each.split("=", 2);
+            String column = pair[0].strip();
+            String label = pair[pair.length - 1].strip();
+            Optional<String> error = LabelText.keyError(label);
+            if (error.isPresent()) {
+                argument.bad(error.get());
             } else if (!columns.getOrDefault(column, label).equals(label)) {
                 argument.bad("the column '" + column + "' is mapped to two labels. Keep one of them");
             } else if (!columns.containsKey(column) && columns.containsValue(label)) {

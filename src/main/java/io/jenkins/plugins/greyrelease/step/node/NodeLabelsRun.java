@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  */
 final class NodeLabelsRun extends AbstractTask {
     /** The maximum number of changes that are logged. The step's result contains all of them. */
-    private static final int MOST_SHOWN = 50;
+    private static final int MAX_LOGGED = 50;
 
     private final NodeLabelsArgs args;
     private final List<FleetMember> members;
@@ -75,7 +75,7 @@ final class NodeLabelsRun extends AbstractTask {
                 .cmdb()
                 .map(cmdb -> cmdb.read("list nodes").thenApply(text -> NodeTable.read("CMDB", text, args.columns())))
                 .orElseGet(() -> CompletableFuture.failedFuture(new RefusedException(
-                        "file: is missing, and no CMDB is configured (" + ExternalServices.WHERE + ")")));
+                        "file: is missing, and no CMDB is configured (" + ExternalServices.CONFIG_LOCATION + ")")));
     }
 
     /** Returns the risks of the changes. */
@@ -114,9 +114,9 @@ final class NodeLabelsRun extends AbstractTask {
     }
 
     private void logChanges() {
-        changes.stream().limit(MOST_SHOWN).forEach(each -> host.log("[" + each.cluster() + "] " + each.words()));
-        if (changes.size() > MOST_SHOWN) {
-            host.log("and " + (changes.size() - MOST_SHOWN) + " more nodes");
+        changes.stream().limit(MAX_LOGGED).forEach(each -> host.log("[" + each.cluster() + "] " + each.describe()));
+        if (changes.size() > MAX_LOGGED) {
+            host.log("and " + (changes.size() - MAX_LOGGED) + " more nodes");
         }
         if (!unknown.isEmpty()) {
             host.log("in no cluster: " + Printable.entry(shorten(unknown, ", ")));
@@ -124,8 +124,8 @@ final class NodeLabelsRun extends AbstractTask {
     }
 
     private static String shorten(List<String> items, String separator) {
-        return String.join(separator, items.subList(0, Math.min(MOST_SHOWN, items.size())))
-                + (items.size() > MOST_SHOWN ? " and " + (items.size() - MOST_SHOWN) + " more" : "");
+        return String.join(separator, items.subList(0, Math.min(MAX_LOGGED, items.size())))
+                + (items.size() > MAX_LOGGED ? " and " + (items.size() - MAX_LOGGED) + " more" : "");
     }
 
     private void decide(List<String> found) {
@@ -148,7 +148,7 @@ final class NodeLabelsRun extends AbstractTask {
     /** Changes one cluster at a time, so that a user can stop a wrong table before it reaches all clusters. */
     private void apply(int index) {
         if (stoppedBy != null) {
-            end(Status.ABORTED, "stopped by " + stoppedBy + "; " + sofar());
+            end(Status.ABORTED, "stopped by " + stoppedBy + "; " + describeProgress());
         } else if (index == labelers.size()) {
             end(Status.SUCCESS, CountText.of(changed(), "node") + " changed");
         } else {
@@ -160,7 +160,7 @@ final class NodeLabelsRun extends AbstractTask {
                         if (failure == null) {
                             apply(index + 1);
                         } else {
-                            end(Status.of(failure), Causes.words(failure) + "\n" + sofar());
+                            end(Status.of(failure), Causes.describe(failure) + "\n" + describeProgress());
                         }
                     }));
         }
@@ -170,7 +170,7 @@ final class NodeLabelsRun extends AbstractTask {
         return labelers.stream().mapToInt(ClusterLabeler::changed).sum();
     }
 
-    private String sofar() {
+    private String describeProgress() {
         return CountText.of(changed(), "node") + " of " + changes.size()
                 + " changed; run the step again to change the rest";
     }

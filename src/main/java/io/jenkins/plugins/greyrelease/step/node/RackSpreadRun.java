@@ -30,9 +30,9 @@ import java.util.stream.Collectors;
  */
 final class RackSpreadRun extends AbstractTask {
     /** The maximum number of apps logged for each cluster. The step's result contains all affected apps. */
-    private static final int MOST_SHOWN = 50;
+    private static final int MAX_LOGGED = 50;
 
-    private static final int MOST_NAMED = 10;
+    private static final int MAX_NAMES_PER_LINE = 10;
 
     private final RackSpreadArgs args;
     private final List<FleetMember> members;
@@ -48,10 +48,10 @@ final class RackSpreadRun extends AbstractTask {
 
     @Override
     public CompletableFuture<StepOutcome> start() {
-        return Futures.all(members.stream().map(this::ask).toList()).thenApply(this::end);
+        return Futures.all(members.stream().map(this::review).toList()).thenApply(this::end);
     }
 
-    private CompletableFuture<Answer> ask(FleetMember member) {
+    private CompletableFuture<Answer> review(FleetMember member) {
         Cluster cluster = member.cluster();
         String namespace = args.namespace().isEmpty() ? null : args.namespace();
         return cluster.list(Kind.NODE, null, Selector.EVERYTHING)
@@ -67,23 +67,23 @@ final class RackSpreadRun extends AbstractTask {
                 .handle((review, failure) -> new Answer(member.name(), review, failure));
     }
 
-    private StepOutcome end(List<Answer> answers) {
+    private StepOutcome end(List<Answer> results) {
         if (stoppedBy != null) {
             return new StepOutcome(Status.ABORTED, "stopped by " + stoppedBy, Map.of());
         }
         List<Map<String, Object>> apps = new ArrayList<>();
         List<String> problems = new ArrayList<>();
         List<Throwable> failures = new ArrayList<>();
-        for (Answer answer : answers) {
-            if (answer.review() == null) {
-                problems.add(Causes.words(answer.failure()));
-                failures.add(answer.failure());
+        for (Answer clusterResult : results) {
+            if (clusterResult.review() == null) {
+                problems.add(Causes.describe(clusterResult.failure()));
+                failures.add(clusterResult.failure());
             } else {
-                tell(answer.cluster(), answer.review());
-                answer.review().crowded().forEach(app -> apps.add(map(answer.cluster(), app)));
+                logReview(clusterResult.cluster(), clusterResult.review());
+                clusterResult.review().crowded().forEach(app -> apps.add(map(clusterResult.cluster(), app)));
             }
         }
-        List<RackReview> reviews = answers.stream()
+        List<RackReview> reviews = results.stream()
                 .map(Answer::review)
                 .filter(review -> review != null)
                 .toList();
@@ -102,7 +102,7 @@ final class RackSpreadRun extends AbstractTask {
                     + (others.isEmpty() ? "" : ", or 'label' can name another one: " + others));
         } else if (!reviews.isEmpty()) {
             long names = apps.stream().map(app -> app.get("app")).distinct().count();
-            String unchecked = answers.stream()
+            String unchecked = results.stream()
                     .filter(answer -> answer.review() == null || isMostlyUnlabelled(answer.review()))
                     .map(Answer::cluster)
                     .collect(Collectors.joining(", "));
@@ -125,15 +125,15 @@ final class RackSpreadRun extends AbstractTask {
                 > review.racks().values().stream().mapToInt(Integer::intValue).sum();
     }
 
-    private void tell(String cluster, RackReview review) {
+    private void logReview(String cluster, RackReview review) {
         String prefix = "[" + cluster + "] ";
         int nodes = review.unlabelled().size()
                 + review.racks().values().stream().mapToInt(Integer::intValue).sum();
         host.log(prefix + CountText.of(review.apps(), "app") + " on "
                 + CountText.of(review.racks().size(), "rack") + " with " + CountText.of(nodes, "node"));
-        review.crowded().stream().limit(MOST_SHOWN).forEach(app -> host.log(prefix + app.words(args.label())));
-        if (review.crowded().size() > MOST_SHOWN) {
-            host.log(prefix + "and " + (review.crowded().size() - MOST_SHOWN) + " more");
+        review.crowded().stream().limit(MAX_LOGGED).forEach(app -> host.log(prefix + app.describe(args.label())));
+        if (review.crowded().size() > MAX_LOGGED) {
+            host.log(prefix + "and " + (review.crowded().size() - MAX_LOGGED) + " more");
         }
         if (!review.unlabelled().isEmpty()) {
             host.log(prefix + "without the label " + args.label() + ": " + named(review.unlabelled()));
@@ -144,8 +144,8 @@ final class RackSpreadRun extends AbstractTask {
     }
 
     private static String named(List<String> names) {
-        return names.stream().limit(MOST_NAMED).collect(Collectors.joining(", "))
-                + (names.size() > MOST_NAMED ? " and " + (names.size() - MOST_NAMED) + " more" : "");
+        return names.stream().limit(MAX_NAMES_PER_LINE).collect(Collectors.joining(", "))
+                + (names.size() > MAX_NAMES_PER_LINE ? " and " + (names.size() - MAX_NAMES_PER_LINE) + " more" : "");
     }
 
     private Map<String, Object> map(String cluster, CrowdedApp app) {
@@ -154,7 +154,7 @@ final class RackSpreadRun extends AbstractTask {
         map.put("app", app.app());
         map.put("pods", app.pods());
         map.put("rack", app.rack());
-        map.put("there", app.there());
+        map.put("there", app.podsOnRack());
         map.put("missing", app.missing().name().toLowerCase(Locale.ROOT));
         if (app.isReleasable()) {
             map.put("patch", SpreadPatch.over(args.label()));

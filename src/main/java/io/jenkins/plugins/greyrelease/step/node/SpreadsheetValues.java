@@ -49,7 +49,9 @@ final class SpreadsheetValues {
 
     /** A sentence to append to the message about an invalid value; may be empty. */
     static String hint(String value) {
-        return suspicion(value).map(what -> ". It looks like " + what).orElse("");
+        return suspicion(value)
+                .map(description -> ". It looks like " + description)
+                .orElse("");
     }
 
     /** Whether a spreadsheet saves the old value as the new one: 007 as 7, 1.10 as 1.1, or true as TRUE. */

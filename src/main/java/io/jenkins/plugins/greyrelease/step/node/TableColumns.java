@@ -19,25 +19,25 @@ record TableColumns(int node, int cluster, Map<String, Integer> labels, List<Str
     static final String NODE = "node";
     static final String CLUSTER = "cluster";
 
-    /** @param wanted maps column names to label keys; if empty, each column becomes a label */
-    static TableColumns of(List<String> names, Map<String, String> wanted) {
+    /** @param mapping maps column names to label keys; if empty, each column becomes a label */
+    static TableColumns of(List<String> names, Map<String, String> mapping) {
         List<String> problems = new ArrayList<>();
         int node = find(NODE, names, problems);
         int cluster = find(CLUSTER, names, problems);
         Map<String, Integer> labels = new LinkedHashMap<>();
-        wanted.forEach((column, label) -> {
+        mapping.forEach((column, label) -> {
             labels.put(label, find(column, names, problems));
             if (labels.get(label) < 0) {
                 problems.add("has no '" + column + "', which 'columns' names. Its columns are "
                         + NodeTableBuilder.excerpt(String.join(", ", names)));
             }
         });
-        for (int i = 0; wanted.isEmpty() && i < names.size(); i++) {
+        for (int i = 0; mapping.isEmpty() && i < names.size(); i++) {
             String name = names.get(i);
             if (i == node || i == cluster || name.isEmpty() || name.equals(NODE) || name.equals(CLUSTER)) {
                 continue;
             }
-            LabelText.wrongKey(name).ifPresent(why -> problems.add(why + "; 'columns' can name another label"));
+            LabelText.keyError(name).ifPresent(error -> problems.add(error + "; 'columns' can name another label"));
             Integer first = labels.putIfAbsent(name, i);
             if (first != null) {
                 problems.add(twice(name, first, i));

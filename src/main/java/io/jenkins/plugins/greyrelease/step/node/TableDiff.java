@@ -30,20 +30,20 @@ record TableDiff(List<NodeChange> changes, List<NodeChange> targets, List<String
         List<NodeChange> changes = new ArrayList<>();
         List<NodeChange> targets = new ArrayList<>();
         nodes.forEach((cluster, items) -> items.forEach(node -> {
-            Map<String, String> wanted = new TreeMap<>();
+            Map<String, String> desired = new TreeMap<>();
             for (NodeTable.Row row : rowsByNode.getOrDefault(node.getMetadata().getName(), List.of())) {
                 if (row.appliesTo(cluster)) {
                     clustersByRow
                             .computeIfAbsent(row.number(), number -> new ArrayList<>())
                             .add(cluster);
-                    wanted.putAll(row.labels());
+                    desired.putAll(row.labels());
                 }
             }
-            NodeChange.of(cluster, node, wanted).ifPresent(changes::add);
-            if (!wanted.isEmpty()) {
-                Map<String, String> current = new TreeMap<>(wanted);
+            NodeChange.of(cluster, node, desired).ifPresent(changes::add);
+            if (!desired.isEmpty()) {
+                Map<String, String> current = new TreeMap<>(desired);
                 current.replaceAll((label, value) -> NodeChange.labels(node).getOrDefault(label, ""));
-                targets.add(new NodeChange(cluster, node.getMetadata().getName(), current, wanted));
+                targets.add(new NodeChange(cluster, node.getMetadata().getName(), current, desired));
             }
         }));
         List<String> ambiguous = table.rows().stream()

@@ -45,9 +45,9 @@ import java.util.stream.Collectors;
  * <p>See {@link StepEnvironment} for threading.
  */
 final class IsolatePodRun extends AbstractTask {
-    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     /** The maximum number of polls for the replacement pod. */
-    private static final int WAITS = 30;
+    private static final int MAX_POLLS = 30;
     /** The key under which the step stores the chosen pod, so that it does not isolate another one after a restart. */
     private static final String CHOSEN = "isolated";
     /** The key for the chosen pod's cluster. Absent for steps that an earlier plugin version started. */
@@ -78,7 +78,7 @@ final class IsolatePodRun extends AbstractTask {
         Optional<String> chosen = host.kept(CHOSEN).flatMap(pod -> host.kept(CHOSEN_CLUSTER));
         return Futures.all(members.stream()
                         .filter(each -> chosen.map(each.name()::equals).orElse(true))
-                        .map(this::look)
+                        .map(this::read)
                         .toList())
                 .thenCompose(this::decide);
     }
@@ -86,7 +86,7 @@ final class IsolatePodRun extends AbstractTask {
     /** The pods read from one cluster, or the failure to read them. */
     private record Look(Optional<PodSurroundings> seen, Optional<KubeException> failure) {}
 
-    private CompletableFuture<Look> look(FleetMember member) {
+    private CompletableFuture<Look> read(FleetMember member) {
         return PodSurroundings.read(member.cluster(), args.namespace(), args.deployment())
                 .thenApply(seen -> new Look(Optional.of(seen), Optional.empty()))
                 .exceptionally(failure -> new Look(
@@ -95,20 +95,20 @@ final class IsolatePodRun extends AbstractTask {
                                 KubeException.of(member.name(), "read the pods of " + args.deployment(), failure))));
     }
 
-    private CompletableFuture<StepOutcome> decide(List<Look> looks) {
+    private CompletableFuture<StepOutcome> decide(List<Look> readings) {
         if (stoppedBy != null) {
             return CompletableFuture.completedFuture(aborted());
         }
         List<KubeException> failures =
-                looks.stream().flatMap(each -> each.failure().stream()).toList();
+                readings.stream().flatMap(each -> each.failure().stream()).toList();
         List<PodSurroundings> seen =
-                looks.stream().flatMap(each -> each.seen().stream()).toList();
+                readings.stream().flatMap(each -> each.seen().stream()).toList();
         Optional<String> name = host.kept(CHOSEN).or(args::pod);
-        for (PodSurroundings where : seen) {
-            Optional<IsolatedPod> done = name.flatMap(where::isolated);
+        for (PodSurroundings surroundings : seen) {
+            Optional<IsolatedPod> done = name.flatMap(surroundings::isolated);
             if (done.isPresent()
                     && seen.stream().noneMatch(other -> runs(other, done.get().name()))) {
-                return alreadyIsolated(where, done.get());
+                return alreadyIsolated(surroundings, done.get());
             }
         }
         PodChoice choice;
@@ -136,8 +136,8 @@ final class IsolatePodRun extends AbstractTask {
                 end.returned());
     }
 
-    private static boolean runs(PodSurroundings where, String pod) {
-        return where.pods().stream()
+    private static boolean runs(PodSurroundings surroundings, String pod) {
+        return surroundings.pods().stream()
                 .anyMatch(each -> each.getMetadata().getName().equals(pod));
     }
 
@@ -145,39 +145,40 @@ final class IsolatePodRun extends AbstractTask {
         return new StepOutcome(Status.ABORTED, "stopped by " + stoppedBy + "; nothing was changed", Map.of());
     }
 
-    private CompletableFuture<StepOutcome> alreadyIsolated(PodSurroundings where, IsolatedPod pod) {
+    private CompletableFuture<StepOutcome> alreadyIsolated(PodSurroundings surroundings, IsolatedPod pod) {
         host.log("[" + pod.cluster() + "] pod " + pod.name() + " is isolated already" + until(pod));
-        return record(where.cluster(), pod)
-                .thenApply(
-                        recorded -> new StepOutcome(Status.SUCCESS, "", result(pod, "", ended(removal(where, pod)))));
+        return record(surroundings.cluster(), pod)
+                .thenApply(recorded ->
+                        new StepOutcome(Status.SUCCESS, "", result(pod, "", ended(removal(surroundings, pod)))));
     }
 
     private CompletableFuture<StepOutcome> isolate(PodChoice choice) {
-        PodSurroundings where = choice.where();
-        status = "isolates pod " + choice.name() + " in " + where.cluster().name();
-        return host.keep(CHOSEN_CLUSTER, where.cluster().name())
+        PodSurroundings surroundings = choice.surroundings();
+        status = "isolates pod " + choice.name() + " in "
+                + surroundings.cluster().name();
+        return host.keep(CHOSEN_CLUSTER, surroundings.cluster().name())
                 .thenCompose(kept -> host.keep(CHOSEN, choice.name()))
-                .thenCompose(kept -> new PodIsolation(host, args, choice, () -> stoppedBy != null).run(where))
+                .thenCompose(kept -> new PodIsolation(host, args, choice, () -> stoppedBy != null).run(surroundings))
                 .thenCompose(isolated -> isolated.map(pod -> finish(choice, pod))
                         .orElseGet(() -> CompletableFuture.completedFuture(aborted())));
     }
 
     private CompletableFuture<StepOutcome> finish(PodChoice choice, IsolatedPod isolated) {
-        PodSurroundings where = choice.where();
-        LabelRemoval labels = removal(where, isolated);
-        tell(isolated, labels);
-        return record(where.cluster(), isolated)
-                .thenCompose(recorded -> successor(where, choice.pod(), WAITS))
+        PodSurroundings surroundings = choice.surroundings();
+        LabelRemoval labels = removal(surroundings, isolated);
+        logIsolation(isolated, labels);
+        return record(surroundings.cluster(), isolated)
+                .thenCompose(recorded -> awaitReplacement(surroundings, choice.pod(), MAX_POLLS))
                 .thenApply(next -> new StepOutcome(Status.SUCCESS, "", result(isolated, next, ended(labels))));
     }
 
-    private static LabelRemoval removal(PodSurroundings where, IsolatedPod pod) {
+    private static LabelRemoval removal(PodSurroundings surroundings, IsolatedPod pod) {
         Map<String, String> before = new TreeMap<>(pod.pod().getMetadata().getLabels());
         before.putAll(pod.removedLabels());
-        return LabelRemoval.of(before, where.finders());
+        return LabelRemoval.of(before, surroundings.finders());
     }
 
-    private void tell(IsolatedPod isolated, LabelRemoval labels) {
+    private void logIsolation(IsolatedPod isolated, LabelRemoval labels) {
         String cluster = "[" + isolated.cluster() + "] ";
         int restarts = PodState.restarts(isolated.pod());
         host.log(cluster + "pod " + isolated.name() + " (" + CountText.of(restarts, "restart") + ") is isolated on "
@@ -213,31 +214,32 @@ final class IsolatePodRun extends AbstractTask {
         }
         Message message =
                 Message.of("deed.isolated", "pod {0} isolated for {1}", pod.name(), Durations.shown(args.keep()));
-        AppDeeds.Deed deed = new AppDeeds.Deed(host.scheduler().now(), host.by(), message);
-        return KubeCalls.find(cluster, Kind.CONFIG_MAP, args.namespace(), ReleaseLabels.own(args.deployment()))
+        AppDeeds.Deed entry = new AppDeeds.Deed(host.scheduler().now(), host.by(), message);
+        return KubeCalls.find(cluster, Kind.CONFIG_MAP, args.namespace(), ReleaseLabels.objectName(args.deployment()))
                 .thenCompose(history -> history.stream()
                                 .flatMap(map -> AppDeeds.in(map).stream())
                                 .map(AppDeeds.Deed::message)
                                 .anyMatch(each -> each.code().equals(message.code())
                                         && each.arg(0).equals(message.arg(0)))
                         ? CompletableFuture.<Void>completedFuture(null)
-                        : AppDeeds.add(cluster, args.namespace(), args.deployment(), deed))
+                        : AppDeeds.add(cluster, args.namespace(), args.deployment(), entry))
                 .exceptionally(failure -> {
-                    host.log("[" + cluster.name() + "] not in the history: " + Causes.words(failure));
+                    host.log("[" + cluster.name() + "] not in the history: " + Causes.describe(failure));
                     return null;
                 });
     }
 
     /** Waits for the ReplicaSet to create a replacement pod. Returns its name, or an empty string if none appears. */
-    private CompletableFuture<String> successor(PodSurroundings where, Pod isolated, int waits) {
+    private CompletableFuture<String> awaitReplacement(PodSurroundings surroundings, Pod isolated, int remainingPolls) {
         status = "waits for the pod that takes the place of "
                 + isolated.getMetadata().getName();
         String owner = Workloads.controller(isolated.getMetadata())
                 .map(OwnerReference::getUid)
                 .orElse("");
-        Set<String> before =
-                where.pods().stream().map(each -> each.getMetadata().getUid()).collect(Collectors.toSet());
-        return PodSurroundings.pods(where.cluster(), where.app())
+        Set<String> before = surroundings.pods().stream()
+                .map(each -> each.getMetadata().getUid())
+                .collect(Collectors.toSet());
+        return PodSurroundings.pods(surroundings.cluster(), surroundings.app())
                 .exceptionally(failure -> List.of())
                 .thenCompose(pods -> {
                     Optional<String> next = pods.stream()
@@ -247,17 +249,21 @@ final class IsolatePodRun extends AbstractTask {
                                     .isPresent())
                             .map(each -> each.getMetadata().getName())
                             .findFirst();
-                    String cluster = "[" + where.cluster().name() + "] ";
+                    String cluster = "[" + surroundings.cluster().name() + "] ";
                     if (next.isPresent()) {
                         host.log(cluster + "pod " + next.get() + " takes its place");
                         return CompletableFuture.completedFuture(next.get());
                     }
-                    if (waits == 1 || stoppedBy != null) {
+                    if (remainingPolls == 1 || stoppedBy != null) {
                         host.log(cluster + "no pod has taken its place yet; 'kubectl describe replicaset' says why");
                         return CompletableFuture.completedFuture("");
                     }
                     CompletableFuture<String> later = new CompletableFuture<>();
-                    host.scheduler().after(PAUSE, () -> Futures.pass(successor(where, isolated, waits - 1), later));
+                    host.scheduler()
+                            .after(
+                                    POLL_INTERVAL,
+                                    () -> Futures.pass(
+                                            awaitReplacement(surroundings, isolated, remainingPolls - 1), later));
                     return later;
                 });
     }

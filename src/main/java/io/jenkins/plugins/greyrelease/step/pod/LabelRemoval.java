@@ -31,40 +31,43 @@ record LabelRemoval(Map<String, String> kept, List<PodFinder> ended, List<PodFin
      * @param all all pod selectors in the pod's namespace
      */
     static LabelRemoval of(Map<String, String> labels, List<PodFinder> all) {
-        List<PodFinder> left =
-                all.stream().filter(each -> each.isLeft() && each.finds(labels)).toList();
-        List<PodFinder> policies = all.stream()
-                .filter(each -> !each.isLeft() && each.finds(labels))
+        List<PodFinder> toLeave = all.stream()
+                .filter(each -> each.mustBeLeft() && each.matches(labels))
                 .toList();
-        Set<String> wanted =
-                policies.stream().flatMap(each -> each.demands().stream()).collect(Collectors.toSet());
+        List<PodFinder> policies = all.stream()
+                .filter(each -> !each.mustBeLeft() && each.matches(labels))
+                .toList();
+        Set<String> policyKeys =
+                policies.stream().flatMap(each -> each.requiredKeys().stream()).collect(Collectors.toSet());
         Map<String, String> kept = new TreeMap<>(labels);
-        left.stream()
-                .flatMap(each -> each.demands().stream())
-                .filter(key -> !wanted.contains(key))
+        toLeave.stream()
+                .flatMap(each -> each.requiredKeys().stream())
+                .filter(key -> !policyKeys.contains(key))
                 .forEach(kept::remove);
-        Optional<String> next = next(kept, left, policies);
+        Optional<String> next = next(kept, toLeave, policies);
         while (next.isPresent()) {
             kept.remove(next.get());
-            next = next(kept, left, policies);
+            next = next(kept, toLeave, policies);
         }
         return new LabelRemoval(
                 kept,
-                policies.stream().filter(each -> !each.finds(kept)).toList(),
-                all.stream().filter(each -> each.isLeft() && each.finds(kept)).toList());
+                policies.stream().filter(each -> !each.matches(kept)).toList(),
+                all.stream()
+                        .filter(each -> each.mustBeLeft() && each.matches(kept))
+                        .toList());
     }
 
     /**
      * Chooses the next label to remove. Among the labels that still make a selector match, it picks the one that the
      * fewest policies require.
      */
-    private static Optional<String> next(Map<String, String> kept, List<PodFinder> left, List<PodFinder> policies) {
-        return left.stream()
-                .filter(each -> each.finds(kept))
-                .flatMap(each -> each.demands().stream())
+    private static Optional<String> next(Map<String, String> kept, List<PodFinder> toLeave, List<PodFinder> policies) {
+        return toLeave.stream()
+                .filter(each -> each.matches(kept))
+                .flatMap(each -> each.requiredKeys().stream())
                 .min(Comparator.comparingLong((String key) -> policies.stream()
-                                .filter(each ->
-                                        each.finds(kept) && each.demands().contains(key))
+                                .filter(each -> each.matches(kept)
+                                        && each.requiredKeys().contains(key))
                                 .count())
                         .thenComparing(Comparator.naturalOrder()));
     }

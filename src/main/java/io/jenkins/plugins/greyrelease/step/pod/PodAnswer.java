@@ -36,13 +36,14 @@ record PodAnswer(String cluster, String pod, String container, Optional<PodComma
     }
 
     /** Describes a group: its pods, the exit code and the output. */
-    static String words(List<PodAnswer> group) {
+    static String describe(List<PodAnswer> group) {
         PodAnswer one = group.get(0);
-        Map<String, List<String>> places = new TreeMap<>();
-        group.forEach(each -> places.computeIfAbsent(each.cluster(), none -> new ArrayList<>())
+        Map<String, List<String>> podsByCluster = new TreeMap<>();
+        group.forEach(each -> podsByCluster
+                .computeIfAbsent(each.cluster(), none -> new ArrayList<>())
                 .add(each.pod()));
         String head = (group.size() == 1 ? "1 pod" : group.size() + " pods") + ": "
-                + places.entrySet().stream()
+                + podsByCluster.entrySet().stream()
                         .map(each -> "[" + each.getKey() + "] " + String.join(", ", each.getValue()))
                         .collect(Collectors.joining("; "));
         if (one.result().isEmpty()) {
@@ -51,7 +52,7 @@ record PodAnswer(String cluster, String pod, String container, Optional<PodComma
         PodCommand.Result result = one.result().get();
         return head
                 + (result.exitCode() == 0 ? "" : "; exit code " + result.exitCode())
-                + (result.cut() ? "; there was more output than is kept" : "")
+                + (result.truncated() ? "; there was more output than is kept" : "")
                 + "; container " + one.container()
                 + text(result.output())
                 + text(result.errors());
@@ -72,7 +73,7 @@ record PodAnswer(String cluster, String pod, String container, Optional<PodComma
         map.put("exitCode", one.result().map(PodCommand.Result::exitCode).orElse(-1));
         map.put("output", one.result().map(PodCommand.Result::output).orElse(""));
         map.put("errors", one.result().map(PodCommand.Result::errors).orElse(one.problem()));
-        map.put("cut", one.result().map(PodCommand.Result::cut).orElse(false));
+        map.put("cut", one.result().map(PodCommand.Result::truncated).orElse(false));
         return map;
     }
 }

@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
  *
  * @param where the state of the pod's cluster
  */
-record PodChoice(PodSurroundings where, Pod pod) {
-    private static final int MOST_SHOWN = 10;
+record PodChoice(PodSurroundings surroundings, Pod pod) {
+    private static final int MAX_LISTED = 10;
 
     /** Orders pods by most restarts, then unready before ready, then oldest first. */
     private static final Comparator<PodChoice> WORST_FIRST = Comparator.comparingInt(
@@ -27,38 +27,41 @@ record PodChoice(PodSurroundings where, Pod pod) {
     /**
      * Chooses the pod.
      *
-     * @param wanted selects the eligible pods
+     * @param eligible selects the eligible pods
      * @param name the pod's name, or empty for the worst pod
      * @throws RefusedException if no pod matches, or several pods have the name
      */
-    static PodChoice of(List<PodSurroundings> clusters, Predicate<Pod> wanted, Optional<String> name) {
+    static PodChoice of(List<PodSurroundings> clusters, Predicate<Pod> eligible, Optional<String> name) {
         List<PodChoice> all = clusters.stream()
-                .flatMap(where -> where.pods().stream().filter(wanted).map(pod -> new PodChoice(where, pod)))
+                .flatMap(surroundings ->
+                        surroundings.pods().stream().filter(eligible).map(pod -> new PodChoice(surroundings, pod)))
                 .sorted(WORST_FIRST)
                 .toList();
-        List<PodChoice> fitting = all.stream()
+        List<PodChoice> matching = all.stream()
                 .filter(each -> name.map(each.name()::equals).orElse(true))
                 .toList();
-        String places = clusters.stream().map(each -> each.cluster().name()).collect(Collectors.joining(", "));
-        if (fitting.isEmpty()) {
+        String clusterNames =
+                clusters.stream().map(each -> each.cluster().name()).collect(Collectors.joining(", "));
+        if (matching.isEmpty()) {
             throw new RefusedException(
                     all.isEmpty()
-                            ? "the app has no such pod in " + places
-                            : "the app has no pod " + name.orElse("") + " in " + places + "; it has " + shown(all));
+                            ? "the app has no such pod in " + clusterNames
+                            : "the app has no pod " + name.orElse("") + " in " + clusterNames + "; it has "
+                                    + shown(all));
         }
-        if (name.isPresent() && fitting.size() > 1) {
+        if (name.isPresent() && matching.size() > 1) {
             throw new RefusedException("pod " + name.get() + " is in "
-                    + fitting.stream()
-                            .map(each -> each.where().cluster().name())
+                    + matching.stream()
+                            .map(each -> each.surroundings().cluster().name())
                             .collect(Collectors.joining(" and in "))
                     + "; name in 'clusters' which one is meant");
         }
-        return fitting.get(0);
+        return matching.get(0);
     }
 
     private static String shown(List<PodChoice> all) {
-        return all.stream().limit(MOST_SHOWN).map(PodChoice::name).collect(Collectors.joining(", "))
-                + (all.size() > MOST_SHOWN ? " and " + (all.size() - MOST_SHOWN) + " more" : "");
+        return all.stream().limit(MAX_LISTED).map(PodChoice::name).collect(Collectors.joining(", "))
+                + (all.size() > MAX_LISTED ? " and " + (all.size() - MAX_LISTED) + " more" : "");
     }
 
     String name() {

@@ -54,7 +54,7 @@ public record PodExecArgs(
     static final Parameter<List<String>> COMMAND = Parameter.texts("command", "Command")
             .required()
             .help("A text is run by the container's sh; a list is a program and its arguments.")
-            .parsedBy(PodExecArgs::words);
+            .parsedBy(PodExecArgs::parseCommand);
     static final Parameter<String> IMAGE = Parameter.text("image", "Image")
             .ifAbsent("all versions")
             .help("Only pods that run this image: the tag of the app's image, such as '2.0', or the name and tag or"
@@ -137,12 +137,12 @@ public record PodExecArgs(
         ArgumentReader reader = new ArgumentReader(SPEC, given);
         Duration time = reader.get(TIMEOUT);
         Optional<String> user = reader.find(AS_USER);
-        List<String> words = reader.get(COMMAND);
+        List<String> commandLine = reader.get(COMMAND);
         PodExecArgs args = new PodExecArgs(
                 reader.get(CLUSTERS),
                 reader.get(NAMESPACE),
                 reader.get(APP),
-                user.map(name -> as(name, words)).orElse(words),
+                user.map(name -> runAs(name, commandLine)).orElse(commandLine),
                 new Which(reader.find(IMAGE), reader.get(POD_SELECTOR)),
                 reader.find(CONTAINER),
                 new Limits(time, reader.get(MAX_PARALLEL), reader.get(MAX_OUTPUT) * 1000),
@@ -158,20 +158,20 @@ public record PodExecArgs(
     }
 
     /** Parses the command. List items are not trimmed, because spaces in arguments may be significant. */
-    private static List<String> words(Argument argument) {
+    private static List<String> parseCommand(Argument argument) {
         Object command = argument.value();
-        if (!(command instanceof Collection<?> many)) {
+        if (!(command instanceof Collection<?> items)) {
             return argument.text().map(text -> List.of("sh", "-c", text)).orElse(List.of());
         }
-        if (many.isEmpty() || many.stream().anyMatch(word -> word instanceof Collection || word instanceof Map)) {
+        if (items.isEmpty() || items.stream().anyMatch(word -> word instanceof Collection || word instanceof Map)) {
             argument.bad("must be a text, or a list of a program and its arguments");
         }
-        return many.stream().map(String::valueOf).toList();
+        return items.stream().map(String::valueOf).toList();
     }
 
-    private static List<String> as(String user, List<String> words) {
+    private static List<String> runAs(String user, List<String> commandLine) {
         List<String> all = new ArrayList<>(List.of("sh", "-c", SWITCH_USER, "sh", user));
-        all.addAll(words);
+        all.addAll(commandLine);
         return all;
     }
 

@@ -44,7 +44,7 @@ final class PodExecRun extends AbstractTask {
     private final PodExecArgs args;
     private final List<FleetMember> members;
     private final Queue<Target> waiting = new ConcurrentLinkedQueue<>();
-    private final Queue<PodAnswer> answers = new ConcurrentLinkedQueue<>();
+    private final Queue<PodAnswer> results = new ConcurrentLinkedQueue<>();
     /** The clusters whose pods could not be listed. */
     private final Map<String, KubeException> missing = new ConcurrentSkipListMap<>();
     /** The number of commands that failed because their cluster became unreachable. */
@@ -105,7 +105,7 @@ final class PodExecRun extends AbstractTask {
     }
 
     private synchronized String stopped(String by) {
-        if (running.isEmpty() && answers.isEmpty()) {
+        if (running.isEmpty() && results.isEmpty()) {
             return "stopped by " + by + " before the command was started in any pod";
         }
         String message =
@@ -128,16 +128,16 @@ final class PodExecRun extends AbstractTask {
         return next;
     }
 
-    private synchronized void answered(Target target, PodAnswer answer) {
+    private synchronized void onResult(Target target, PodAnswer answer) {
         if (!isOver) {
             running.remove(target.name());
-            answers.add(answer);
+            results.add(answer);
         }
     }
 
     @Override
     public String status() {
-        return "has run the command in " + answers.size() + " of " + total + " pods";
+        return "has run the command in " + results.size() + " of " + total + " pods";
     }
 
     private CompletableFuture<Void> targets(FleetMember member) {
@@ -174,9 +174,9 @@ final class PodExecRun extends AbstractTask {
                                     "a command run in {0} {1}",
                                     each.getValue(),
                                     each.getValue() == 1 ? "pod" : "pods");
-                            AppDeeds.Deed deed =
+                            AppDeeds.Deed entry =
                                     new AppDeeds.Deed(host.scheduler().now(), host.by(), text);
-                            return AppDeeds.add(each.getKey(), args.namespace(), args.deployment(), deed);
+                            return AppDeeds.add(each.getKey(), args.namespace(), args.deployment(), entry);
                         })
                         .toList())
                 .thenApply(all -> null);
@@ -210,14 +210,14 @@ final class PodExecRun extends AbstractTask {
                         name,
                         command.container(),
                         Optional.ofNullable(result),
-                        failure == null ? "" : why(failure)))
-                .thenAccept(answer -> answered(next, answer))
+                        failure == null ? "" : describeFailure(failure)))
+                .thenAccept(answer -> onResult(next, answer))
                 .thenCompose(answered -> work());
     }
 
     /** Describes a failure without the pod's name, so that equal failures are grouped. */
-    private static String why(Throwable failure) {
-        return Causes.of(failure) instanceof KubeException kube ? kube.answer() : Causes.words(failure);
+    private static String describeFailure(Throwable failure) {
+        return Causes.of(failure) instanceof KubeException kube ? kube.answer() : Causes.describe(failure);
     }
 
     /**
@@ -235,10 +235,10 @@ final class PodExecRun extends AbstractTask {
     }
 
     private Map<String, Object> report() {
-        List<List<PodAnswer>> groups = PodAnswer.grouped(answers.stream()
+        List<List<PodAnswer>> groups = PodAnswer.grouped(results.stream()
                 .sorted(Comparator.comparing(PodAnswer::cluster).thenComparing(PodAnswer::pod))
                 .toList());
-        groups.forEach(group -> host.log(PodAnswer.words(group)));
+        groups.forEach(group -> host.log(PodAnswer.describe(group)));
         Map<String, Object> result = new LinkedHashMap<>();
         result.put("pods", total);
         result.put("failed", failed());
@@ -248,17 +248,18 @@ final class PodExecRun extends AbstractTask {
     }
 
     private int failed() {
-        return (int) answers.stream().filter(PodAnswer::failed).count();
+        return (int) results.stream().filter(PodAnswer::failed).count();
     }
 
     private StepOutcome completed(Map<String, Object> result) {
         int failed = failed();
         List<String> problems = new ArrayList<>();
         if (failed > 0 && !args.ignoresFailures()) {
-            problems.add("the command failed in " + failed + " of " + answers.size() + " pods");
+            problems.add("the command failed in " + failed + " of " + results.size() + " pods");
         }
-        missing.forEach((cluster, why) -> problems.add("the command did not run in " + cluster + ": " + why.words()));
-        if (answers.isEmpty()) {
+        missing.forEach(
+                (cluster, error) -> problems.add("the command did not run in " + cluster + ": " + error.words()));
+        if (results.isEmpty()) {
             return withoutPods(problems, result);
         }
         if (problems.isEmpty()) {
@@ -274,7 +275,7 @@ final class PodExecRun extends AbstractTask {
     }
 
     private StepOutcome withoutPods(List<String> problems, Map<String, Object> result) {
-        if (missing.values().stream().allMatch(why -> why.reason() == KubeException.Reason.NOT_FOUND)) {
+        if (missing.values().stream().allMatch(error -> error.reason() == KubeException.Reason.NOT_FOUND)) {
             String message = Stream.concat(Stream.of("there is no such pod of " + args.deployment()), problems.stream())
                     .collect(Collectors.joining("\n"));
             return new StepOutcome(Status.REFUSED, message, result);

@@ -27,16 +27,16 @@ record PodFinder(Role role, String named, LabelSelector selector) {
     }
 
     /** Whether an isolated pod must stop matching this selector. */
-    boolean isLeft() {
+    boolean mustBeLeft() {
         return role == Role.OWNS || role == Role.COUNTS;
     }
 
-    boolean finds(Map<String, String> labels) {
+    boolean matches(Map<String, String> labels) {
         return Selector.matches(selector, labels);
     }
 
     /** Returns the label keys that the selector requires. Removing any of them makes it stop matching. */
-    List<String> demands() {
+    List<String> requiredKeys() {
         List<String> keys = new ArrayList<>();
         if (selector.getMatchLabels() != null) {
             keys.addAll(selector.getMatchLabels().keySet());

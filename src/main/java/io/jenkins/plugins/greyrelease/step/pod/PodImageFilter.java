@@ -29,11 +29,12 @@ record PodImageFilter(String wanted, String app) {
                 .anyMatch(each -> wanted.equals(each.getImage()) || wanted.equals(name(each) + ":" + tag(each)))) {
             return true;
         }
-        Optional<Container> own = find(containers, each -> each.getName().equals(app))
+        Optional<Container> appContainer = find(
+                        containers, each -> each.getName().equals(app))
                 .or(() -> find(containers, each -> name(each).equals(app)))
                 .or(() -> PodExecArgs.declaredDefault(pod));
-        if (own.isPresent()) {
-            return wanted.equals(tag(own.get()));
+        if (appContainer.isPresent()) {
+            return wanted.equals(tag(appContainer.get()));
         }
         List<Container> tagged =
                 containers.stream().filter(each -> wanted.equals(tag(each))).toList();

@@ -53,7 +53,7 @@ final class PodIsolation {
     PodIsolation(StepEnvironment host, IsolatePodArgs args, PodChoice choice, BooleanSupplier stopped) {
         this.host = host;
         this.args = args;
-        this.cluster = choice.where().cluster();
+        this.cluster = choice.surroundings().cluster();
         this.name = choice.name();
         this.stopped = stopped;
     }
@@ -63,8 +63,8 @@ final class PodIsolation {
      *
      * @return empty if the step was stopped first; fails with a {@link RefusedException} if the pod must stay
      */
-    CompletableFuture<Optional<IsolatedPod>> run(PodSurroundings where) {
-        CompletableFuture<Optional<IsolatedPod>> isolated = readClock().thenCompose(read -> attempt(where));
+    CompletableFuture<Optional<IsolatedPod>> run(PodSurroundings surroundings) {
+        CompletableFuture<Optional<IsolatedPod>> isolated = readClock().thenCompose(read -> attempt(surroundings));
         return isolated.handle((pod, failure) -> failure == null && pod.isPresent())
                 .thenCompose(done -> done || !claimed ? CompletableFuture.completedFuture(null) : withdraw())
                 .thenCompose(tidy -> isolated);
@@ -87,27 +87,27 @@ final class PodIsolation {
                         Instant.parse(created.getMetadata().getCreationTimestamp())))
                 .exceptionally(failure -> {
                     log("the cluster's clock cannot be read, so 'keep' is counted with this machine's: "
-                            + Causes.words(failure));
+                            + Causes.describe(failure));
                     return null;
                 });
     }
 
-    private CompletableFuture<Optional<IsolatedPod>> attempt(PodSurroundings where) {
-        Optional<IsolatedPod> done = where.isolated(name);
+    private CompletableFuture<Optional<IsolatedPod>> attempt(PodSurroundings surroundings) {
+        Optional<IsolatedPod> done = surroundings.isolated(name);
         if (done.isPresent() || stopped.getAsBoolean()) {
             return CompletableFuture.completedFuture(done);
         }
         if (attempts.incrementAndGet() > MAX_ATTEMPTS) {
             throw rejected("keeps changing, or other isolations keep claiming the app's pods; run the step again");
         }
-        Pod pod = where.pods().stream()
+        Pod pod = surroundings.pods().stream()
                 .filter(each -> each.getMetadata().getName().equals(name))
                 .findFirst()
                 .orElseThrow(() -> rejected("has ended or is being deleted; choose another pod"));
-        Pod isolated = isolated(where, pod);
+        Pod isolated = isolated(surroundings, pod);
         if (PodState.ready(pod) && !args.force()) {
             List<ServingPods> groups = ServingPods.of(
-                    where, pod, host.batch().map(EnclosingBatch::release).orElse(""));
+                    surroundings, pod, host.batch().map(EnclosingBatch::release).orElse(""));
             groups.stream().filter(group -> group.spare() < 0).findFirst().ifPresent(group -> {
                 throw rejected("is ready, and " + group.problem() + ", or give force: true");
             });
@@ -119,14 +119,14 @@ final class PodIsolation {
             groups.forEach(group ->
                     group.rivals().forEach(each -> rivals.add(each.getMetadata().getName())));
             if (!rivals.isEmpty()) {
-                return compete(rivals).thenCompose(settled -> again());
+                return compete(rivals).thenCompose(settled -> retry());
             }
         }
         return write(pod, isolated);
     }
 
-    private Pod isolated(PodSurroundings where, Pod pod) {
-        LabelRemoval labels = LabelRemoval.of(pod.getMetadata().getLabels(), where.finders());
+    private Pod isolated(PodSurroundings surroundings, Pod pod) {
+        LabelRemoval labels = LabelRemoval.of(pod.getMetadata().getLabels(), surroundings.finders());
         labels.staying().stream()
                 .filter(each -> each.role() == PodFinder.Role.OWNS)
                 .findFirst()
@@ -140,10 +140,10 @@ final class PodIsolation {
     }
 
     /** A write whose response was lost may have been applied, so the pod is read again before the step fails. */
-    private CompletableFuture<Optional<IsolatedPod>> write(Pod seen, Pod wanted) {
-        return cluster.update(Kind.POD, seen, wanted, WriteOptions.FOR_REAL)
+    private CompletableFuture<Optional<IsolatedPod>> write(Pod seen, Pod desired) {
+        return cluster.update(Kind.POD, seen, desired, WriteOptions.FOR_REAL)
                 .thenApply(written ->
-                        IsolatedPod.read(cluster.name(), written).filter(pod -> !IsolationClaim.isOn(wanted)))
+                        IsolatedPod.read(cluster.name(), written).filter(pod -> !IsolationClaim.isOn(desired)))
                 .exceptionally(failure -> {
                     KubeException cause = KubeException.of(cluster.name(), "isolate pod " + name, failure);
                     boolean changed = cause.reason() == Reason.CONFLICT || cause.reason() == Reason.NOT_FOUND;
@@ -152,7 +152,7 @@ final class PodIsolation {
                     }
                     throw cause;
                 })
-                .thenCompose(done -> done.isPresent() ? CompletableFuture.completedFuture(done) : again());
+                .thenCompose(done -> done.isPresent() ? CompletableFuture.completedFuture(done) : retry());
     }
 
     /** The isolation whose pod name sorts first proceeds and the others pause, so that they do not undo each other. */
@@ -168,14 +168,14 @@ final class PodIsolation {
         return paused;
     }
 
-    private CompletableFuture<Optional<IsolatedPod>> again() {
+    private CompletableFuture<Optional<IsolatedPod>> retry() {
         return PodSurroundings.read(cluster, args.namespace(), args.deployment())
                 .thenCompose(this::attempt);
     }
 
     private CompletableFuture<Void> withdraw() {
         return IsolationClaim.remove(cluster, args.namespace(), name).exceptionally(failure -> {
-            log("the claim on pod " + name + " could not be removed: " + Causes.words(failure)
+            log("the claim on pod " + name + " could not be removed: " + Causes.describe(failure)
                     + ". The claim is harmless. Run 'grey isolate --list' to see whether the pod was isolated");
             return null;
         });

@@ -43,7 +43,7 @@ record PodSurroundings(
         Cluster cluster,
         Deployment app,
         List<Pod> pods,
-        int wantedPods,
+        int desiredPods,
         List<Pod> namespacePods,
         List<IsolatedPod> isolated,
         List<PodFinder> finders,
@@ -59,10 +59,10 @@ record PodSurroundings(
 
     /** Reads the snapshot. Fails in the same way as the calls to the cluster. */
     static CompletableFuture<PodSurroundings> read(Cluster cluster, String namespace, String name) {
-        return cluster.get(Kind.DEPLOYMENT, namespace, name).thenCompose(app -> around(cluster, app));
+        return cluster.get(Kind.DEPLOYMENT, namespace, name).thenCompose(app -> readRelated(cluster, app));
     }
 
-    private static CompletableFuture<PodSurroundings> around(Cluster cluster, Deployment app) {
+    private static CompletableFuture<PodSurroundings> readRelated(Cluster cluster, Deployment app) {
         String namespace = app.getMetadata().getNamespace();
         // Use a single list, so that a pod that is being isolated is seen either as claimed or as isolated.
         var pods = list(cluster, Kind.POD, namespace, Selector.EVERYTHING);
@@ -121,8 +121,8 @@ record PodSurroundings(
                 .filter(pod -> pod.app().isEmpty()
                         || pod.app().equals(app.getMetadata().getName()))
                 .toList();
-        int wanted = ownSets.values().stream().mapToInt(Integer::intValue).sum();
-        return new PodSurroundings(cluster, app, own, wanted, active, isolated, finders, budgets);
+        int desired = ownSets.values().stream().mapToInt(Integer::intValue).sum();
+        return new PodSurroundings(cluster, app, own, desired, active, isolated, finders, budgets);
     }
 
     /** Another Deployment may select the same labels. A canary's ReplicaSet has no owner during the hand-over. */

@@ -30,33 +30,33 @@ record ServingPods(List<Pod> others, int spare, String problem) {
      *
      * @param waitingRelease the ID of the release whose check isolates the pod, or empty if there is none
      */
-    static List<ServingPods> of(PodSurroundings where, Pod pod, String waitingRelease) {
-        String app = where.app().getMetadata().getName();
-        List<Pod> others = readyOthers(where.pods(), pod, labels -> true);
+    static List<ServingPods> of(PodSurroundings surroundings, Pod pod, String waitingRelease) {
+        String app = surroundings.app().getMetadata().getName();
+        List<Pod> others = readyOthers(surroundings.pods(), pod, labels -> true);
         List<ServingPods> groups = new ArrayList<>();
         groups.add(new ServingPods(
                 others,
                 others.size() - 1,
                 "no other pod of " + app + " is ready there, so requests would fail until the next one is; run more"
                         + " pods first"));
-        DrainReservation.on(where.app())
+        DrainReservation.on(surroundings.app())
                 .ifPresent(drain -> groups.add(new ServingPods(
                         others,
                         others.size() - 1 - drain.pods(),
                         "node maintenance " + drain.by() + " is about to evict the other ready pods of " + app
                                 + "; wait until they are replaced")));
-        String release = Workloads.label(where.app(), ReleaseLabels.RELEASE);
+        String release = Workloads.label(surroundings.app(), ReleaseLabels.RELEASE);
         if (!release.isEmpty() && !release.equals(waitingRelease)) {
             groups.add(new ServingPods(
                     others,
-                    spareInRelease(where),
+                    spareInRelease(surroundings),
                     "release " + release + " may remove the other ready pods of " + app + " at any moment; wait until"
                             + " it has ended"));
         }
         Map<String, String> labels = pod.getMetadata().getLabels();
-        for (PodFinder service : where.services()) {
-            if (service.finds(labels)) {
-                List<Pod> behind = readyOthers(where.namespacePods(), pod, service::finds);
+        for (PodFinder service : surroundings.services()) {
+            if (service.matches(labels)) {
+                List<Pod> behind = readyOthers(surroundings.namespacePods(), pod, service::matches);
                 groups.add(new ServingPods(
                         behind,
                         behind.size() - 1,
@@ -64,7 +64,7 @@ record ServingPods(List<Pod> others, int spare, String problem) {
                                 + " ready; run more pods first"));
             }
         }
-        where.budgets().over(pod).forEach(budget -> groups.add(ofBudget(where, pod, budget)));
+        surroundings.budgets().covering(pod).forEach(budget -> groups.add(ofBudget(surroundings, pod, budget)));
         return groups;
     }
 
@@ -72,29 +72,32 @@ record ServingPods(List<Pod> others, int spare, String problem) {
      * A release may have counted this pod and be scaling down to its minimum right now. It may also have counted pods
      * that were isolated a moment ago and are not replaced yet.
      */
-    private static int spareInRelease(PodSurroundings where) {
+    private static int spareInRelease(PodSurroundings surroundings) {
         EvictablePods.Sides sides =
-                new EvictablePods.Sides(where.app(), Optional.empty(), List.of(), List.of(), Optional.empty());
+                new EvictablePods.Sides(surroundings.app(), Optional.empty(), List.of(), List.of(), Optional.empty());
         int minimum = EvictablePods.of(sides, Integer.MAX_VALUE, "").floor();
-        long starting =
-                where.pods().stream().filter(each -> !PodState.ready(each)).count();
-        long missing = Math.max(0, where.wantedPods() - where.pods().size());
-        long isolated = where.isolated().stream().filter(each -> !each.isOver()).count();
+        long starting = surroundings.pods().stream()
+                .filter(each -> !PodState.ready(each))
+                .count();
+        long missing =
+                Math.max(0, surroundings.desiredPods() - surroundings.pods().size());
+        long isolated =
+                surroundings.isolated().stream().filter(each -> !each.isOver()).count();
         return minimum - 2 - (int) Math.min(isolated, starting + missing);
     }
 
     /** The status of a budget lags behind the pods and is missing at first, so the pods are counted too. */
-    private static ServingPods ofBudget(PodSurroundings where, Pod pod, Budget budget) {
-        List<Pod> others = readyOthers(where.namespacePods(), pod, budget::covers);
-        Optional<Budget.Standing> status = budget.standing();
+    private static ServingPods ofBudget(PodSurroundings surroundings, Pod pod, Budget budget) {
+        List<Pod> others = readyOthers(surroundings.namespacePods(), pod, budget::covers);
+        Optional<Budget.Standing> status = budget.currentStatus();
         int needed = status.map(Budget.Standing::needed)
-                .orElseGet(() -> budget.terms().needed(Math.max(where.wantedPods(), others.size() + 1)));
+                .orElseGet(() -> budget.terms().needed(Math.max(surroundings.desiredPods(), others.size() + 1)));
         int allowed = status.map(Budget.Standing::allowed).orElse(Integer.MAX_VALUE);
         return new ServingPods(
                 others,
                 Math.min(others.size() - needed, allowed - 1),
                 "disruption budget " + budget.name() + " lets no ready pod of "
-                        + where.app().getMetadata().getName() + " go now");
+                        + surroundings.app().getMetadata().getName() + " go now");
     }
 
     private static List<Pod> readyOthers(List<Pod> pods, Pod pod, Predicate<Map<String, String>> selected) {

@@ -264,7 +264,7 @@ public record CanaryBatchArgs(
                 reader.get(GITOPS) == Gitops.HANDLED,
                 reader.get(SUPERSEDE),
                 reader.get(WITHOUT));
-        args.checkTogether(reader);
+        args.checkCombinations(reader);
         reader.end();
         return args;
     }
@@ -285,18 +285,18 @@ public record CanaryBatchArgs(
         return new FailurePolicy(reader.get(ON_FAILURE), reader.get(ON_ABORT), reader.get(MAX_FAILED_CLUSTERS));
     }
 
-    private void checkTogether(ArgumentReader reader) {
-        TrafficArgument.checkTogether(reader, traffic, batches.sizes().size(), limits.capacity());
+    private void checkCombinations(ArgumentReader reader) {
+        TrafficArgument.checkCombinations(reader, traffic, batches.sizes().size(), limits.capacity());
         checkVersion(reader);
         if (batches.spread() != Spread.SEQUENCE) {
             checkWaves(reader);
         }
-        boolean goesOn = failures.onFailure() == OnFailure.CONTINUE;
-        if (goesOn && failures.maxFailedClusters() == 0) {
+        boolean continuesOnFailure = failures.onFailure() == OnFailure.CONTINUE;
+        if (continuesOnFailure && failures.maxFailedClusters() == 0) {
             reader.problem(
                     MAX_FAILED_CLUSTERS,
                     "is 0; onFailure: 'continue' needs the number of clusters that may fail," + " from 1");
-        } else if (!goesOn && failures.maxFailedClusters() > 0) {
+        } else if (!continuesOnFailure && failures.maxFailedClusters() > 0) {
             reader.misplaced(MAX_FAILED_CLUSTERS, "is only for onFailure: 'continue'");
         }
         if (isZero(limits.maxUnavailable().orElse("0"))

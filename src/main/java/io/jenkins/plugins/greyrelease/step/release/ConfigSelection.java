@@ -72,10 +72,10 @@ final class ConfigSelection {
                     local.stream().filter(names::contains).toList());
         }
         // Earlier plugin versions included all files. A release that was started that way must finish that way.
-        if (host.hasBegunRelease()) {
+        if (host.hasStartedRelease()) {
             return CompletableFuture.completedFuture(List.of());
         }
-        return PinnedDigests.underWay(host.fleet(), withAllFiles)
+        return PinnedDigests.inProgress(host.fleet(), withAllFiles)
                 .thenCombine(readByName(), (started, needed) -> local.stream()
                         .filter(file -> started.isEmpty() && !needed.contains(file))
                         .toList());

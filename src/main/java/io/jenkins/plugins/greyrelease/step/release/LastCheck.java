@@ -36,7 +36,7 @@ record LastCheck(StepEnvironment host) {
 
     /** The verdict of this batch's check, if it failed and no user has resumed the release since. */
     Optional<Verdict> failure(BatchReport batch) {
-        String why = "it had ended that way before the restart of Jenkins; see the log of the run";
+        String reason = "it had ended that way before the restart of Jenkins; see the log of the run";
         boolean isSame = started()
                 .filter(last -> last.batch() == batch.batch())
                 .filter(last -> batch.places().stream()
@@ -44,7 +44,7 @@ record LastCheck(StepEnvironment host) {
                 .isPresent();
         return host.kept(RESULT)
                 .filter(result -> isSame && !result.isEmpty())
-                .map(result -> result.equals(ABORTED) ? new Verdict.Aborted(why) : new Verdict.Rejected(why));
+                .map(result -> result.equals(ABORTED) ? new Verdict.Aborted(reason) : new Verdict.Rejected(reason));
     }
 
     void forgetFailure() {

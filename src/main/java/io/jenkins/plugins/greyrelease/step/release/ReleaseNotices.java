@@ -24,14 +24,14 @@ import java.util.stream.Collectors;
 final class ReleaseNotices {
     private final RunRef run;
     private final ReleaseSpec spec;
-    private final NotificationState memory;
+    private final NotificationState state;
     private String image = "";
     private int batches;
 
-    ReleaseNotices(RunRef run, ReleaseSpec spec, NotificationState memory) {
+    ReleaseNotices(RunRef run, ReleaseSpec spec, NotificationState state) {
         this.run = run;
         this.spec = spec;
-        this.memory = memory;
+        this.state = state;
     }
 
     /** Sets the image and the number of batches, once they are known. */
@@ -48,23 +48,23 @@ final class ReleaseNotices {
     Optional<Notice> of(String release, ReleaseEvent event) {
         return switch (event.kind()) {
             case STARTED -> {
-                memory.over(Kind.UNREACHABLE.word());
-                yield told(release, withoutWaves(event), Kind.STARTED, "");
+                state.endAll(Kind.UNREACHABLE.word());
+                yield notice(release, withoutWaves(event), Kind.STARTED, "");
             }
-            case CLUSTER_STARTED -> told(release, event, Kind.CLUSTER_STARTED, "");
-            case CHECK_PASSED, UNCHECKED -> told(release, event, Kind.BATCH_DONE, "");
-            case CLUSTER_DONE -> told(release, event, Kind.CLUSTER_DONE, "");
-            case CHECK_FAILED -> told(release, event, Kind.FAILED, "/" + event.at());
+            case CLUSTER_STARTED -> notice(release, event, Kind.CLUSTER_STARTED, "");
+            case CHECK_PASSED, UNCHECKED -> notice(release, event, Kind.BATCH_DONE, "");
+            case CLUSTER_DONE -> notice(release, event, Kind.CLUSTER_DONE, "");
+            case CHECK_FAILED -> notice(release, event, Kind.FAILED, "/" + event.at());
             case ROLLING_BACK -> {
-                memory.over(Kind.PAUSED.word());
-                yield told(release, event, Kind.ROLLING_BACK, "");
+                state.endAll(Kind.PAUSED.word());
+                yield notice(release, event, Kind.ROLLING_BACK, "");
             }
-            case ROLLED_BACK -> told(release, event, Kind.ROLLED_BACK, "");
-            case PAUSED -> begins(release, event, Kind.PAUSED);
-            case UNREACHABLE -> begins(release, event, Kind.UNREACHABLE);
-            case RESUMED -> over(release, event, Kind.PAUSED, Kind.RESUMED);
-            case PROMOTING -> over(release, event, Kind.PAUSED, Kind.RESUMED);
-            case REACHABLE -> over(release, event, Kind.UNREACHABLE, Kind.REACHABLE);
+            case ROLLED_BACK -> notice(release, event, Kind.ROLLED_BACK, "");
+            case PAUSED -> stateStarted(release, event, Kind.PAUSED);
+            case UNREACHABLE -> stateStarted(release, event, Kind.UNREACHABLE);
+            case RESUMED -> stateEnded(release, event, Kind.PAUSED, Kind.RESUMED);
+            case PROMOTING -> stateEnded(release, event, Kind.PAUSED, Kind.RESUMED);
+            case REACHABLE -> stateEnded(release, event, Kind.UNREACHABLE, Kind.REACHABLE);
             default -> Optional.empty();
         };
     }
@@ -78,25 +78,26 @@ final class ReleaseNotices {
             return Optional.empty();
         }
         image = result.image();
-        String outcome = ReleaseOutcomes.word(result.outcome());
+        String outcome = ReleaseOutcomes.resultName(result.outcome());
         String clusters = result.clusters().stream()
-                .map(each -> each.cluster() + " " + ReleaseOutcomes.word(each.ended()) + " (" + each.pods() + " pods)")
+                .map(each ->
+                        each.cluster() + " " + ReleaseOutcomes.resultName(each.ended()) + " (" + each.pods() + " pods)")
                 .collect(Collectors.joining(", "));
         String text = "ended: " + outcome
                 + (clusters.isEmpty() ? "" : ": " + clusters)
                 + (result.reason().isEmpty() ? "" : "; " + result.reason());
-        List<String> where = result.clusters().stream()
+        List<String> clusterNames = result.clusters().stream()
                 .map(ReleaseResult.ClusterResult::cluster)
                 .toList();
         String id = id(result.release(), Kind.ENDED, "", 0);
-        return Optional.of(
-                new Notice(id, at, Kind.ENDED, source(), subject(result.release()), where, 0, batches, outcome, text));
+        return Optional.of(new Notice(
+                id, at, Kind.ENDED, source(), subject(result.release()), clusterNames, 0, batches, outcome, text));
     }
 
-    private Optional<Notice> told(String release, ReleaseEvent event, Kind kind, String distinct) {
+    private Optional<Notice> notice(String release, ReleaseEvent event, Kind kind, String idSuffix) {
         String cluster = event.cluster().orElse("");
         return Optional.of(new Notice(
-                id(release, kind, cluster, event.batch()) + distinct,
+                id(release, kind, cluster, event.batch()) + idSuffix,
                 event.at(),
                 kind,
                 source(),
@@ -113,16 +114,16 @@ final class ReleaseNotices {
         return event.map(text -> text.lines().findFirst().orElse(""));
     }
 
-    private Optional<Notice> begins(String release, ReleaseEvent event, Kind kind) {
-        String since = memory.since(
+    private Optional<Notice> stateStarted(String release, ReleaseEvent event, Kind kind) {
+        String since = state.since(
                 kind.word() + "/" + event.cluster().orElse(""), event.at().toString());
-        return told(release, event, kind, "/" + since);
+        return notice(release, event, kind, "/" + since);
     }
 
     /** Creates the notification that a state has ended. An event without a cluster ends the state in all clusters. */
-    private Optional<Notice> over(String release, ReleaseEvent event, Kind what, Kind kind) {
-        memory.over(what.word() + "/" + event.cluster().orElse(""));
-        return told(release, event, kind, "/" + event.at());
+    private Optional<Notice> stateEnded(String release, ReleaseEvent event, Kind endedState, Kind kind) {
+        state.endAll(endedState.word() + "/" + event.cluster().orElse(""));
+        return notice(release, event, kind, "/" + event.at());
     }
 
     private String id(String release, Kind kind, String cluster, int batch) {

@@ -55,14 +55,14 @@ final class ReleaseOutcomes {
         for (ReleaseResult.ClusterResult each : result.clusters()) {
             Map<String, Object> cluster = new LinkedHashMap<>();
             cluster.put("cluster", each.cluster());
-            cluster.put("ended", word(each.ended()));
+            cluster.put("ended", resultName(each.ended()));
             cluster.put("pods", each.pods());
             cluster.put("reason", each.reason());
             clusters.add(cluster);
         }
         Map<String, Object> map = new LinkedHashMap<>();
         map.put("release", result.release());
-        map.put("outcome", word(result.outcome()));
+        map.put("outcome", resultName(result.outcome()));
         map.put("image", result.image());
         map.put("plan", result.planHash());
         map.put("reason", result.reason());
@@ -71,7 +71,7 @@ final class ReleaseOutcomes {
     }
 
     /** Formats an enum constant as a step returns it, such as {@code rolled-back}. */
-    static String word(Enum<?> value) {
+    static String resultName(Enum<?> value) {
         return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

@@ -130,7 +130,7 @@ public sealed interface ReleaseRequest {
         public CompletableFuture<ReleaseSpec> spec(StepEnvironment host) {
             if (args.manifest().isEmpty()) {
                 return spec(host, args.image().map(image -> new Change.Image(args.container(), image)))
-                        .thenCompose(asked -> TagResolver.resolved(host, asked));
+                        .thenCompose(requested -> TagResolver.resolved(host, requested));
             }
             String path = args.manifest().get();
             return host.readFile(path).thenCompose(text -> manifest(host, path, text));
@@ -144,9 +144,9 @@ public sealed interface ReleaseRequest {
                     .thenCompose(rest -> patched(host, rest))
                     .thenCompose(change -> chosen(host.fleet(), args.clusters(), args.namespace(), args.app())
                             .thenApply(names -> args.spec(names, change)))
-                    .thenCompose(asked -> args.config()
-                            .map(config -> new ConfigSelection(host, config, asked).select())
-                            .orElseGet(() -> CompletableFuture.completedFuture(asked)))
+                    .thenCompose(requested -> args.config()
+                            .map(config -> new ConfigSelection(host, config, requested).select())
+                            .orElseGet(() -> CompletableFuture.completedFuture(requested)))
                     .thenCompose(spec -> SpreadCheck.of(host, spec));
         }
 
@@ -165,31 +165,32 @@ public sealed interface ReleaseRequest {
         }
 
         private CompletableFuture<ReleaseSpec> manifest(StepEnvironment host, String path, String text) {
-            Optional<Deployment> before = NewDeployment.asReadBefore(text, args.namespace(), args.app());
+            Optional<Deployment> before = NewDeployment.readLegacy(text, args.namespace(), args.app());
             Deployment now;
             try {
                 now = before.filter(read -> host.hasEarlierManifest())
                         .orElseGet(() -> NewDeployment.read(path, text, args.namespace(), args.app()));
-            } catch (ManifestException refusal) {
-                return before.map(read -> begun(host, path, read, refusal)).orElseThrow(() -> refusal);
+            } catch (ManifestException rejection) {
+                return before.map(read -> resumeIfInProgress(host, path, read, rejection))
+                        .orElseThrow(() -> rejection);
             }
             return spec(host, Optional.of(new Change.Manifest(path, now, before)))
-                    .thenCompose(asked -> TagResolver.resolved(host, asked));
+                    .thenCompose(requested -> TagResolver.resolved(host, requested));
         }
 
         /**
          * An earlier plugin version may have accepted a manifest that this version rejects. If that release is in
          * progress, it continues.
          */
-        private CompletableFuture<ReleaseSpec> begun(
-                StepEnvironment host, String path, Deployment before, ManifestException refusal) {
+        private CompletableFuture<ReleaseSpec> resumeIfInProgress(
+                StepEnvironment host, String path, Deployment before, ManifestException rejection) {
             return spec(host, Optional.of(new Change.Manifest(path, before, Optional.of(before))))
-                    .thenCompose(asked -> PinnedDigests.underWay(host.fleet(), asked))
+                    .thenCompose(requested -> PinnedDigests.inProgress(host.fleet(), requested))
                     .thenApply(found -> {
-                        ReleaseSpec begun = found.orElseThrow(() -> refusal);
+                        ReleaseSpec started = found.orElseThrow(() -> rejection);
                         host.log("the release that is under way was begun with this manifest by an earlier version, and"
-                                + " goes on with it. The next one will need: " + refusal.getMessage());
-                        return begun;
+                                + " goes on with it. The next one will need: " + rejection.getMessage());
+                        return started;
                     });
         }
     }

@@ -42,7 +42,7 @@ public final class ReleaseRun implements ReleaseHooks {
     private final LastCheck lastCheck;
     private final CheckMessages messages;
     /** Events received before {@code start} had obtained the release. */
-    private final List<ReleaseEvent> early = new ArrayList<>();
+    private final List<ReleaseEvent> earlyEvents = new ArrayList<>();
 
     private Optional<SavedRelease> planned = Optional.empty();
     private volatile boolean failsOnUnstable;
@@ -63,7 +63,7 @@ public final class ReleaseRun implements ReleaseHooks {
         this.spec = spec;
         this.hasBlock = hasBlock;
         this.ifBusy = ifBusy;
-        this.notices = new ReleaseNotices(host.run(), spec, host.newsMemory());
+        this.notices = new ReleaseNotices(host.run(), spec, host.notificationState());
         this.notes = new HostNotes(host);
         this.lastCheck = new LastCheck(host);
         this.messages = new CheckMessages(notes);
@@ -131,23 +131,23 @@ public final class ReleaseRun implements ReleaseHooks {
                     .ifPresent(end -> host.log(end.message()));
             return CompletableFuture.completedFuture(unchanged.get());
         }
-        Release begun = host.release(spec, this, ifBusy);
-        synchronized (early) {
-            release = begun;
-            early.forEach(this::tell);
-            early.clear();
+        Release started = host.release(spec, this, ifBusy);
+        synchronized (earlyEvents) {
+            release = started;
+            earlyEvents.forEach(this::sendNotification);
+            earlyEvents.clear();
         }
-        return begun.result().thenApply(result -> {
+        return started.result().thenApply(result -> {
             UnchangedTags.warnings(spec, result).forEach(host::log);
-            synchronized (early) {
-                notices.of(result, host.scheduler().now()).ifPresent(host::tell);
+            synchronized (earlyEvents) {
+                notices.of(result, host.scheduler().now()).ifPresent(host::sendNotification);
             }
             return ReleaseOutcomes.of(host.isOutcomePrivate() ? messages.restored(result) : result, aborted);
         });
     }
 
-    private void tell(ReleaseEvent event) {
-        notices.of(release.id(), event).ifPresent(host::tell);
+    private void sendNotification(ReleaseEvent event) {
+        notices.of(release.id(), event).ifPresent(host::sendNotification);
     }
 
     /**
@@ -160,7 +160,7 @@ public final class ReleaseRun implements ReleaseHooks {
             return;
         }
         aborted = true;
-        release.command(Release.Command.ABORT, by).whenComplete((answer, failure) -> {
+        release.command(Release.Command.ABORT, by).whenComplete((result, failure) -> {
             if (failure != null) {
                 host.log("abort by " + by + " was refused: " + failure.getMessage());
             }
@@ -174,7 +174,7 @@ public final class ReleaseRun implements ReleaseHooks {
 
     @Override
     public boolean hasBegun() {
-        return host.hasBegunRelease();
+        return host.hasStartedRelease();
     }
 
     @Override
@@ -201,7 +201,7 @@ public final class ReleaseRun implements ReleaseHooks {
 
     @Override
     public CompletableFuture<Verdict> check(BatchReport batch) {
-        synchronized (early) {
+        synchronized (earlyEvents) {
             notices.batch(batch.image(), batch.batches());
         }
         if (!hasBlock) {
@@ -215,12 +215,12 @@ public final class ReleaseRun implements ReleaseHooks {
         lastCheck.start(batch);
         CompletableFuture<Verdict> block = host.block(BatchEnvironment.of(spec, batch), BatchEnvironment.label(batch));
         CompletableFuture<Verdict> verdict = block.thenApply(given -> {
-            Verdict answer = failsOnUnstable && given instanceof Verdict.Marked marked
+            Verdict result = failsOnUnstable && given instanceof Verdict.Marked marked
                     ? new Verdict.Rejected(marked.mark().describe())
                     : messages.withheld(given);
-            aborted |= answer instanceof Verdict.Aborted;
-            lastCheck.end(answer);
-            return answer;
+            aborted |= result instanceof Verdict.Aborted;
+            lastCheck.end(result);
+            return result;
         });
         verdict.whenComplete((answer, failure) -> {
             if (verdict.isCancelled()) {
@@ -241,11 +241,11 @@ public final class ReleaseRun implements ReleaseHooks {
             lastCheck.forgetFailure();
         }
         host.event(logged);
-        synchronized (early) {
+        synchronized (earlyEvents) {
             if (release == null) {
-                early.add(event);
+                earlyEvents.add(event);
             } else {
-                tell(event);
+                sendNotification(event);
             }
         }
     }

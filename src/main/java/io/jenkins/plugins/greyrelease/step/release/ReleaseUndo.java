@@ -43,7 +43,7 @@ import java.util.stream.Collectors;
  */
 final class ReleaseUndo {
     /** The name under which the host stores the decision. */
-    private static final String KEPT = "undo";
+    private static final String DECISION_KEY = "undo";
 
     private static final Duration RETRY_DELAY = Duration.ofSeconds(10);
 
@@ -93,16 +93,17 @@ final class ReleaseUndo {
     /** Fails with a {@link RefusedException} if the releases may still be deployed but cannot be undone. */
     CompletableFuture<ReleaseRun> run() {
         Optional<ReleaseSpec> kept =
-                host.kept(KEPT).map(json -> Decision.read(json).spec(args));
-        if (kept.isPresent() && host.hasBegunRelease()) {
+                host.kept(DECISION_KEY).map(json -> Decision.read(json).spec(args));
+        if (kept.isPresent() && host.hasStartedRelease()) {
             return CompletableFuture.completedFuture(new ReleaseRun(host, kept.get(), false, IfBusy.REFUSE));
         }
         return ClusterChoice.running(host.fleet(), args.clusters(), args.namespace(), args.app())
                 .thenApply(members ->
                         args.spec(members.stream().map(FleetMember::name).toList()))
-                .thenCompose(asked -> read(asked).thenCompose(readings -> kept.flatMap(spec -> resumed(spec, readings))
-                        .map(CompletableFuture::completedFuture)
-                        .orElseGet(() -> decide(asked, readings))));
+                .thenCompose(requested -> read(requested)
+                        .thenCompose(readings -> kept.flatMap(spec -> resumed(spec, readings))
+                                .map(CompletableFuture::completedFuture)
+                                .orElseGet(() -> decide(requested, readings))));
     }
 
     /**
@@ -115,7 +116,7 @@ final class ReleaseUndo {
                 .map(ClusterHistory::stable)
                 .filter(each -> !Workloads.label(each, ReleaseLabels.RELEASE).isEmpty())
                 .toList();
-        if (locked.stream().anyMatch(each -> PlanBinding.named(Workloads.label(each, ReleaseLabels.PLAN), spec)
+        if (locked.stream().anyMatch(each -> PlanBinding.matching(Workloads.label(each, ReleaseLabels.PLAN), spec)
                 .isPresent())) {
             return Optional.of(new ReleaseRun(host, spec, false, IfBusy.REFUSE));
         }
@@ -124,7 +125,7 @@ final class ReleaseUndo {
         return interrupting ? Optional.of(new ReleaseRun(host, spec, false, IfBusy.SUPERSEDE)) : Optional.empty();
     }
 
-    private CompletableFuture<ReleaseRun> decide(ReleaseSpec asked, List<Reading> readings) {
+    private CompletableFuture<ReleaseRun> decide(ReleaseSpec requested, List<Reading> readings) {
         own.stream().filter(Started::running).findFirst().ifPresent(each -> {
             throw new RefusedException("cannot undo release " + each.id() + " of " + args.app()
                     + " while its step is still running. Let its block fail, or call rollback after the step");
@@ -140,27 +141,27 @@ final class ReleaseUndo {
         if (plan.clusters().isEmpty()) {
             return CompletableFuture.completedFuture(
                     unread.isEmpty()
-                            ? ReleaseRun.unchanged(host, asked, StepOutcome.Status.SUCCESS, nothing(plan))
-                            : ReleaseRun.unchanged(host, asked, StepOutcome.Status.OPEN, undetermined(unread)));
+                            ? ReleaseRun.unchanged(host, requested, StepOutcome.Status.SUCCESS, nothingToUndo(plan))
+                            : ReleaseRun.unchanged(host, requested, StepOutcome.Status.OPEN, undetermined(unread)));
         }
         plan.skipped().forEach(line -> host.log("not rolled back: " + line));
         plan.clusters()
                 .forEach(each -> host.log("[" + each.cluster() + "] undoing release " + each.release() + ": back to "
                         + String.join(", ", PodImages.of(each.before().template()))));
-        Decision decision = decision(asked, plan, unread);
+        Decision decision = decision(requested, plan, unread);
         // Supersede only the release to undo. This step must not roll back any other release.
         ReleaseRun run = new ReleaseRun(
                         host, decision.spec(args), false, plan.interrupts() ? IfBusy.SUPERSEDE : IfBusy.REFUSE)
                 .undoing(plan.clusters());
-        return host.keep(KEPT, decision.write()).thenApply(stored -> run);
+        return host.keep(DECISION_KEY, decision.write()).thenApply(stored -> run);
     }
 
     /** An unreadable cluster of the release is excluded and reported, as in any rollback. */
-    private Decision decision(ReleaseSpec asked, UndoPlan plan, List<Reading> unread) {
+    private Decision decision(ReleaseSpec requested, UndoPlan plan, List<Reading> unread) {
         Set<String> ofRelease = new HashSet<>();
         own.forEach(each -> ofRelease.addAll(each.clusters()));
         plan.clusters().forEach(each -> ofRelease.addAll(each.history().record().clusters()));
-        List<String> without = new ArrayList<>(asked.without());
+        List<String> without = new ArrayList<>(requested.without());
         for (Reading each : unread) {
             host.log("WARNING: " + each.cluster() + " is not rolled back: "
                     + each.failure().orElseThrow().getMessage());
@@ -171,7 +172,7 @@ final class ReleaseUndo {
         List<String> changed =
                 plan.clusters().stream().map(UndoPlan.Target::cluster).toList();
         return new Decision(
-                asked.clusters().stream()
+                requested.clusters().stream()
                         .filter(name -> changed.contains(name) || without.contains(name))
                         .toList(),
                 without,
@@ -183,7 +184,7 @@ final class ReleaseUndo {
      *
      * @throws RefusedException if the release is unknown
      */
-    private String nothing(UndoPlan plan) {
+    private String nothingToUndo(UndoPlan plan) {
         String app = args.namespace() + "/" + args.app();
         String reason;
         if (ids.isEmpty()) {
@@ -211,9 +212,9 @@ final class ReleaseUndo {
     }
 
     /** Reads the clusters that the releases may have changed. */
-    private CompletableFuture<List<Reading>> read(ReleaseSpec asked) {
+    private CompletableFuture<List<Reading>> read(ReleaseSpec requested) {
         boolean known = own.size() == ids.size();
-        List<FleetMember> members = asked.inThoseLeft().clusters().stream()
+        List<FleetMember> members = requested.inRemainingClusters().clusters().stream()
                 .filter(name ->
                         !known || own.stream().anyMatch(each -> each.clusters().contains(name)))
                 .flatMap(name -> host.fleet().member(name).stream())
@@ -255,7 +256,8 @@ final class ReleaseUndo {
         return WorkloadStrategies.DEFAULT
                 .revisions(cluster, args.namespace())
                 .thenCombine(
-                        KubeCalls.find(cluster, Kind.CONFIG_MAP, args.namespace(), ReleaseLabels.own(args.app())),
+                        KubeCalls.find(
+                                cluster, Kind.CONFIG_MAP, args.namespace(), ReleaseLabels.objectName(args.app())),
                         (revisions, record) -> new ClusterHistory(
                                 stable,
                                 RevisionHistory.of(member.name(), stable, WorkloadRevision.ownedBy(stable, revisions)),

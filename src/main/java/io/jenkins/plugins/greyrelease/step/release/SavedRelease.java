@@ -64,9 +64,9 @@ public record SavedRelease(String step, Map<String, Object> arguments, Plan plan
             release.set("arguments", Json.valueToTree(arguments));
             ObjectNode clusters = release.putObject("running");
             running.forEach((cluster, version) -> {
-                ObjectNode one = clusters.putObject(cluster).put("template", version.template());
-                version.images().forEach(one.putArray("images")::add);
-                version.routes().forEach(route -> one.withArray("routes").add(route));
+                ObjectNode entry = clusters.putObject(cluster).put("template", version.template());
+                version.images().forEach(entry.putArray("images")::add);
+                version.routes().forEach(route -> entry.withArray("routes").add(route));
             });
             return Json.writer().withDefaultPrettyPrinter().writeValueAsString(node) + "\n";
         } catch (JsonProcessingException e) {
@@ -91,13 +91,13 @@ public record SavedRelease(String step, Map<String, Object> arguments, Plan plan
             }
             Map<String, RunningVersion> running = new LinkedHashMap<>();
             release.path("running").properties().forEach(each -> {
-                JsonNode one = each.getValue();
+                JsonNode entry = each.getValue();
                 running.put(
                         each.getKey(),
                         new RunningVersion(
-                                strings(one.path("images")),
-                                one.path("template").asText(),
-                                strings(one.path("routes"))));
+                                strings(entry.path("images")),
+                                entry.path("template").asText(),
+                                strings(entry.path("routes"))));
             });
             return new SavedRelease(
                     release.path("step").asText(),
@@ -112,16 +112,17 @@ public record SavedRelease(String step, Map<String, Object> arguments, Plan plan
     /**
      * Lists the changes since planning. The list is empty if the release would run as planned.
      *
-     * @param fresh the plan as computed now
+     * @param currentPlan the plan as computed now
      * @param now the version that each cluster currently runs
      */
-    public List<String> differences(Plan fresh, Map<String, RunningVersion> now) {
+    public List<String> differences(Plan currentPlan, Map<String, RunningVersion> now) {
         List<String> found = new ArrayList<>();
-        if (!fresh.hash().equals(plan.hash())) {
-            found.add("the release itself: planned was " + words(plan) + ", and it would be " + words(fresh));
+        if (!currentPlan.hash().equals(plan.hash())) {
+            found.add(
+                    "the release itself: planned was " + describe(plan) + ", and it would be " + describe(currentPlan));
         }
         plan.desired().forEach((cluster, pods) -> {
-            Integer wanted = fresh.desired().get(cluster);
+            Integer wanted = currentPlan.desired().get(cluster);
             if (wanted != null && !wanted.equals(pods)) {
                 found.add(cluster + ": the app wants " + wanted + " pods, and " + pods + " when it was planned");
             }
@@ -157,7 +158,7 @@ public record SavedRelease(String step, Map<String, Object> arguments, Plan plan
         return strings;
     }
 
-    private static String words(Plan plan) {
+    private static String describe(Plan plan) {
         return plan.hash().substring(0, 16) + " ("
                 + PlanBinding.firstField(plan.request().policy()) + ")";
     }

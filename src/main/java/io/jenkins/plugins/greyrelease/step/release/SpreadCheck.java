@@ -42,7 +42,7 @@ final class SpreadCheck {
     static CompletableFuture<ReleaseSpec> of(StepEnvironment host, ReleaseSpec spec) {
         Optional<String> label = spec.change().patch().flatMap(SpreadPatch::label);
         // The nodes of a rehearsal are generated, so their labels prove nothing.
-        if (label.isEmpty() || host.hasBegunRelease() || !host.hasPlannedClusters()) {
+        if (label.isEmpty() || host.hasStartedRelease() || !host.hasPlannedClusters()) {
             return CompletableFuture.completedFuture(spec);
         }
         SpreadCheck check = new SpreadCheck(host, label.get());
@@ -72,7 +72,7 @@ final class SpreadCheck {
                 .exceptionally(failure -> {
                     // The preflight reports a missing app or an unreachable cluster, and listing nodes is optional.
                     host.log("[" + cluster.name() + "] warning: cannot check that the nodes have the label " + label
-                            + ": " + Causes.words(failure));
+                            + ": " + Causes.describe(failure));
                     return Finding.NONE;
                 });
     }

@@ -36,7 +36,7 @@ final class TrafficArgument {
     private static final BigDecimal HUNDRED = BigDecimal.valueOf(100);
 
     private final ArgumentReader reader;
-    private boolean wrong;
+    private boolean invalid;
 
     private TrafficArgument(ArgumentReader reader) {
         this.reader = reader;
@@ -53,11 +53,11 @@ final class TrafficArgument {
         }
         TrafficArgument argument = new TrafficArgument(reader);
         TrafficPolicy policy = argument.policy(value instanceof Map<?, ?> map ? map : fields(String.valueOf(value)));
-        return argument.wrong ? TrafficPolicy.DEFAULT : policy;
+        return argument.invalid ? TrafficPolicy.DEFAULT : policy;
     }
 
     /** Checks the policy against the step's other arguments. */
-    static void checkTogether(ArgumentReader reader, TrafficPolicy policy, int batches, Capacity capacity) {
+    static void checkCombinations(ArgumentReader reader, TrafficPolicy policy, int batches, Capacity capacity) {
         for (List<Integer> shares : List.of(policy.weights(), policy.usersShare())) {
             if (!shares.isEmpty() && shares.size() != batches) {
                 reader.misplaced(
@@ -94,17 +94,17 @@ final class TrafficArgument {
      * Parses a value such as {@code cookie uid 1 10 50}, optionally followed by {@code hexadecimal} or {@code text}.
      */
     private static Object users(String text) {
-        List<String> words = List.of(text.split("[ ,]+"));
-        if (words.size() < 2) {
+        List<String> tokens = List.of(text.split("[ ,]+"));
+        if (tokens.size() < 2) {
             return text;
         }
-        List<String> share = new ArrayList<>(words.subList(2, words.size()));
+        List<String> share = new ArrayList<>(tokens.subList(2, tokens.size()));
         String ids = share.stream()
-                .filter(word -> UserIds.of(word).isPresent())
+                .filter(token -> UserIds.of(token).isPresent())
                 .findFirst()
                 .orElse(UserIds.DECIMAL.word());
         share.remove(ids);
-        return Map.of("by", words.get(0) + " " + words.get(1), "share", share, "ids", ids);
+        return Map.of("by", tokens.get(0) + " " + tokens.get(1), "share", share, "ids", ids);
     }
 
     private TrafficPolicy policy(Map<?, ?> given) {
@@ -227,6 +227,6 @@ final class TrafficArgument {
 
     private void bad(String problem) {
         reader.bad(PARAMETER, problem);
-        wrong = true;
+        invalid = true;
     }
 }

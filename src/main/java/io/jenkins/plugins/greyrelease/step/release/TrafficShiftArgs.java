@@ -56,7 +56,7 @@ public record TrafficShiftArgs(int share, boolean allowDecrease) implements Clus
     }
 
     @Override
-    public boolean onlyAsks() {
+    public boolean isUnrestricted() {
         return true;
     }
 

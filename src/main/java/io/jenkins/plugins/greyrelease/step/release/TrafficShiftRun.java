@@ -39,9 +39,9 @@ final class TrafficShiftRun extends AbstractTask {
         // Storing a value persists the pipeline's state. Otherwise, after a crash, it could resume at an earlier step
         // with a different share.
         host.keep("started", "true")
-                .thenCompose(saved -> host.awaitSurrounding())
+                .thenCompose(saved -> host.awaitEnclosingRelease())
                 .thenCompose(release -> shift(release, shift, mark))
-                .whenComplete(this::answered);
+                .whenComplete(this::onShifted);
         return outcome;
     }
 
@@ -57,15 +57,15 @@ final class TrafficShiftRun extends AbstractTask {
         return release.shift(shift);
     }
 
-    private void answered(String answer, Throwable failure) {
+    private void onShifted(String result, Throwable failure) {
         if (failure == null) {
-            host.log("trafficShift: " + answer);
+            host.log("trafficShift: " + result);
             finish(Status.SUCCESS, "");
         } else if (Causes.of(failure) instanceof Release.DetachedException) {
             // Either Jenkins is shutting down and starts this step again later, or the release step interrupts it.
             status = "waits for its release to resume";
         } else {
-            finish(Status.FAILURE, Causes.words(Causes.of(failure)));
+            finish(Status.FAILURE, Causes.describe(Causes.of(failure)));
         }
     }
 

@@ -34,7 +34,7 @@ class BenchCallsCommandTest {
      * lock, creates the canary and has one slice.
      */
     @Test
-    void aBatchIsFourWritesAtMostAndNothingIsPolledWhileAnApprovalIsWaitedFor() {
+    void batchTakesFourWritesAndApprovalsCauseNoPolling() {
         Shell shell = new Shell(dir);
         assertThat(shell.grey("bench", "calls", "--count", "3", "--wait", "10")).isEqualTo(ExitCodes.OK);
         for (String cluster : List.of("cluster-1", "cluster-2", "cluster-3")) {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class BenchCpuTimeTest {
     /** An example is a thread of an engine that is being closed. */
     @Test
-    void aThreadThatEndsMeanwhileTakesNothingFromTheOthers() throws InterruptedException {
+    void terminatedThreadDoesNotMakeCpuTimeNegative() throws InterruptedException {
         CountDownLatch worked = new CountDownLatch(1);
         CountDownLatch end = new CountDownLatch(1);
         Thread other = new Thread(() -> work(worked, end), "grey-release-registry-of-another-test");

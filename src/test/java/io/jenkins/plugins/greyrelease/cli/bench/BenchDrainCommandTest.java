@@ -34,7 +34,7 @@ class BenchDrainCommandTest {
     }
 
     @Test
-    void numbersThatMakeNoSenseAreAWrongUse() {
+    void invalidNumbersAreAUsageError() {
         Shell shell = new Shell(dir);
         assertThat(shell.grey("bench", "drain", "--budget", "0")).isEqualTo(ExitCodes.BAD_INPUT);
         assertThat(shell.err()).contains("--budget a percentage from 1 to 100");

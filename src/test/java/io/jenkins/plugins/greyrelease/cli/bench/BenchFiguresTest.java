@@ -11,7 +11,7 @@ class BenchFiguresTest {
     private final BenchFigures figures = new BenchFigures(List.of("release", "rolling update"));
 
     @Test
-    void aCellHasTheMedianOfItsRunsAndHowFarTheyDiffer() {
+    void cellShowsTheMedianAndRange() {
         LongStream.of(900, 140, 120, 160, 130)
                 .forEach(millis -> figures.column("a", "release").time("first pod", Duration.ofMillis(millis)));
         LongStream.of(20, 40)
@@ -23,7 +23,7 @@ class BenchFiguresTest {
     }
 
     @Test
-    void equalRunsAreOneFigureAndClustersStayApart() {
+    void equalRunsShowNoRangeAndClustersHaveSeparateRows() {
         figures.column("a", "release").count("writes", 23);
         figures.column("b", "rolling update").count("writes", 1);
         figures.column("a", "release").count("writes", 23);

@@ -15,7 +15,7 @@ class BenchImagesCommandTest {
     private Path dir;
 
     @Test
-    void everyBlobGoesOnceOverEachOfFiveLinksAndTheSecondTimeNone() {
+    void eachBlobCrossesEachLinkOnceAndIsNotCopiedAgain() {
         Shell shell = new Shell(dir);
         assertThat(shell.grey("bench", "images", "--size", "1", "--layers", "2"))
                 .as(shell.err())
@@ -41,7 +41,7 @@ class BenchImagesCommandTest {
     }
 
     @Test
-    void numbersThatMakeNoSenseAreAWrongUse() {
+    void invalidNumbersAreAUsageError() {
         Shell shell = new Shell(dir);
         assertThat(shell.grey("bench", "images", "--size", "0")).isEqualTo(ExitCodes.BAD_INPUT);
         assertThat(shell.err()).contains("--size from 1 to 500");

@@ -16,28 +16,31 @@ class FleetBenchTest {
     }
 
     @Test
-    void tasksThatRunSomeAtOnceTakeAsLongAsTheirTurns() {
-        assertThat(FleetWaves.inTurns(seconds(3, 1, 1, 2), 2)).isEqualTo(Duration.ofSeconds(4));
-        assertThat(FleetWaves.inTurns(seconds(3, 1, 1, 2), 1)).isEqualTo(Duration.ofSeconds(7));
-        assertThat(FleetWaves.inTurns(seconds(3, 1, 1, 2), 9)).isEqualTo(Duration.ofSeconds(3));
-        assertThat(FleetWaves.inTurns(List.of(), 1)).isZero();
+    void totalDurationAccountsForParallelism() {
+        assertThat(FleetWaves.totalDuration(seconds(3, 1, 1, 2), 2)).isEqualTo(Duration.ofSeconds(4));
+        assertThat(FleetWaves.totalDuration(seconds(3, 1, 1, 2), 1)).isEqualTo(Duration.ofSeconds(7));
+        assertThat(FleetWaves.totalDuration(seconds(3, 1, 1, 2), 9)).isEqualTo(Duration.ofSeconds(3));
+        assertThat(FleetWaves.totalDuration(List.of(), 1)).isZero();
     }
 
     @Test
-    void appsAreReleasedAtOnceInWaves() {
+    void appsAreReleasedConcurrentlyInWaves() {
         FleetBench bench = new FleetBench(new Size(5, 2, 2));
         FleetWaves waves = new FleetWaves(bench, List.of(2, 3), "rest");
         Duration took = waves.release(List.of("app-0", "app-1"));
         // The waves run one of two clusters at a time, then two of three. That is four turns of at least 2 s each.
-        assertThat(waves.podsOf("app-0")).isGreaterThan(Duration.ofSeconds(8));
-        assertThat(took).isBetween(waves.podsOf("app-0"), waves.podsOf("app-0").multipliedBy(2));
+        assertThat(waves.podStartupTime("app-0")).isGreaterThan(Duration.ofSeconds(8));
+        assertThat(took)
+                .isBetween(
+                        waves.podStartupTime("app-0"),
+                        waves.podStartupTime("app-0").multipliedBy(2));
         assertThat(bench.calls()).isPositive();
-        assertThat(bench.mostWatches()).isPositive();
+        assertThat(bench.peakWatches()).isPositive();
     }
 
     /** The next process can prove that its predecessor has died, so it need not wait for the Leases to expire. */
     @Test
-    void releasesGoOnAtOnceWhenTheirProcessIsStartedAgain() {
+    void releasesResumeImmediatelyAfterARestart() {
         FleetBench bench = new FleetBench(new Size(2, 3, 2));
         WaitingReleases releases = new WaitingReleases(bench);
         releases.begin(4);
@@ -49,6 +52,6 @@ class FleetBenchTest {
         assertThat(Stream.of("app-0", "app-1", "app-2"))
                 .as("each of them was released in both clusters")
                 .allMatch(app -> bench.clusters().stream()
-                        .noneMatch(cluster -> bench.podsOf(cluster, app).isZero()));
+                        .noneMatch(cluster -> bench.podStartupTime(cluster, app).isZero()));
     }
 }

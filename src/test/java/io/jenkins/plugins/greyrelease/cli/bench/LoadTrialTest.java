@@ -37,22 +37,22 @@ class LoadTrialTest {
     }
 
     @Test
-    void greyAutoscaleKeepsItsRulesAndComesToRestAtWhatIsNeeded() {
+    void greyAutoscaleObeysItsRulesAndSettlesAtTheNeededReplicas() {
         Result result = trial(Scaler.GREY);
-        assertThat(result.looks())
-                .allSatisfy(look -> assertThat(look.replicas()).isBetween(3, 30));
-        Look last = result.looks().get(result.looks().size() - 1);
+        assertThat(result.samples())
+                .allSatisfy(sample -> assertThat(sample.replicas()).isBetween(3, 30));
+        Look last = result.samples().get(result.samples().size() - 1);
         assertThat(last.replicas()).isEqualTo(last.needed()).isEqualTo(8);
-        assertThat(steps(result.looks(), true))
+        assertThat(steps(result.samples(), true))
                 .as("steps up, three minutes apart unless it is a flood")
-                .allSatisfy(step -> assertThat(step.since() >= 180 || step.flood())
+                .allSatisfy(step -> assertThat(step.since() >= 180 || step.panic())
                         .as("%s", step)
                         .isTrue());
-        assertThat(steps(result.looks(), false))
+        assertThat(steps(result.samples(), false))
                 .as("steps down, five minutes after any step")
                 .isNotEmpty()
                 .allSatisfy(step -> assertThat(step.since()).isGreaterThanOrEqualTo(300 - 15));
-        assertThat(result.looks().stream().filter(look -> look.at().equals(Duration.ofMinutes(12))))
+        assertThat(result.samples().stream().filter(look -> look.at().equals(Duration.ofMinutes(12))))
                 .singleElement()
                 .satisfies(look -> assertThat(look.serving())
                         .as("in the flood, 5 % of tolerance")
@@ -60,23 +60,23 @@ class LoadTrialTest {
     }
 
     @Test
-    void itIsShortOfPodsForNoLongerThanACoolDownAtATime() {
-        int together = 0;
+    void podShortageLastsAboutOneCooldownAtMost() {
+        int consecutive = 0;
         int longest = 0;
-        for (Look look : trial(Scaler.GREY).looks()) {
-            together = look.tooFew() ? together + 1 : 0;
-            longest = Math.max(longest, together);
+        for (Look sample : trial(Scaler.GREY).samples()) {
+            consecutive = sample.tooFew() ? consecutive + 1 : 0;
+            longest = Math.max(longest, consecutive);
         }
-        assertThat(LoadTrial.EVERY.multipliedBy(longest))
+        assertThat(LoadTrial.SAMPLE_INTERVAL.multipliedBy(longest))
                 .isLessThanOrEqualTo(RULES.upCooldown().plusMinutes(1));
     }
 
     @Test
     void theAutoscalerThatHpaPolicyWritesFollowsTheSameLoad() {
         Result result = trial(Scaler.POLICY);
-        assertThat(result.looks())
-                .allSatisfy(look -> assertThat(look.replicas()).isBetween(3, 30));
-        assertThat(result.looks().get(result.looks().size() - 1).replicas()).isEqualTo(8);
+        assertThat(result.samples())
+                .allSatisfy(sample -> assertThat(sample.replicas()).isBetween(3, 30));
+        assertThat(result.samples().get(result.samples().size() - 1).replicas()).isEqualTo(8);
         assertThat(result.minutesTooFew()).isLessThanOrEqualTo(2);
     }
 
@@ -86,25 +86,26 @@ class LoadTrialTest {
     }
 
     /** A replica change, the seconds since its cooldown started, and whether the load exceeded the panic threshold. */
-    private record Step(Look look, long since, boolean flood) {}
+    private record Step(Look sample, long since, boolean panic) {}
 
-    private static List<Step> steps(List<Look> looks, boolean up) {
+    private static List<Step> steps(List<Look> samples, boolean up) {
         List<Step> steps = new ArrayList<>();
         Duration lastUp = Duration.ofHours(-1);
         Duration lastAny = Duration.ofHours(-1);
-        for (int i = 1; i < looks.size(); i++) {
-            Look before = looks.get(i - 1);
-            Look look = looks.get(i);
-            boolean isUp = look.replicas() > before.replicas();
-            if (look.replicas() == before.replicas()) {
+        for (int i = 1; i < samples.size(); i++) {
+            Look before = samples.get(i - 1);
+            Look sample = samples.get(i);
+            boolean isUp = sample.replicas() > before.replicas();
+            if (sample.replicas() == before.replicas()) {
                 continue;
             }
             if (isUp == up) {
-                Duration since = look.at().minus(up ? lastUp : lastAny);
-                steps.add(new Step(look, since.toSeconds(), look.load() > 1.4 * LoadTrial.TARGET * before.replicas()));
+                Duration since = sample.at().minus(up ? lastUp : lastAny);
+                steps.add(new Step(
+                        sample, since.toSeconds(), sample.load() > 1.4 * LoadTrial.TARGET * before.replicas()));
             }
-            lastUp = isUp ? look.at() : lastUp;
-            lastAny = look.at();
+            lastUp = isUp ? sample.at() : lastUp;
+            lastAny = sample.at();
         }
         return steps;
     }

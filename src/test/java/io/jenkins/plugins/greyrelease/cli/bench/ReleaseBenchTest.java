@@ -8,12 +8,12 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ReleaseBenchTest {
-    private final BenchGround ground = BenchGround.simulated(List.of("a"));
+    private final BenchGround context = BenchGround.simulated(List.of("a"));
     private final ReleaseBench bench =
-            new ReleaseBench(ground, new ReleaseBench.Setting("default", "pause:1", "pause:2", "1,4,rest"));
+            new ReleaseBench(context, new ReleaseBench.Setting("default", "pause:1", "pause:2", "1,4,rest"));
 
-    private List<?> left() {
-        return ground.await(ground.cluster().list(Kind.DEPLOYMENT, "default", null))
+    private List<?> remainingDeployments() {
+        return context.await(context.cluster().list(Kind.DEPLOYMENT, "default", null))
                 .items();
     }
 
@@ -23,21 +23,21 @@ class ReleaseBenchTest {
         assertThat(release.pods())
                 .as("three batches, each 2 s and the start of a pod")
                 .isGreaterThan(Duration.ofSeconds(6));
-        assertThat(release.whole()).isBetween(release.pods(), release.pods().plusSeconds(3));
+        assertThat(release.total()).isBetween(release.pods(), release.pods().plusSeconds(3));
         assertThat(release.moved())
                 .as("without the start and the hand-over")
-                .isBetween(release.pods(), release.whole().minus(release.first()));
+                .isBetween(release.pods(), release.total().minus(release.first()));
         assertThat(release.gaps()).hasSize(2).allMatch(gap -> !gap.isNegative());
         assertThat(release.first()).isLessThan(Duration.ofSeconds(1));
         assertThat(release.writes()).isGreaterThan(10);
-        assertThat(left()).isEmpty();
+        assertThat(remainingDeployments()).isEmpty();
     }
 
     @Test
     void aRollingUpdateIsMeasuredInTheSameWay() {
         ReleaseBench.Times plain = bench.rollingUpdate(10);
         assertThat(plain.gaps()).as("all pods start at once").isEmpty();
-        assertThat(plain.whole()).isBetween(plain.pods(), plain.pods().plusSeconds(2));
+        assertThat(plain.total()).isBetween(plain.pods(), plain.pods().plusSeconds(2));
         assertThat(plain.writes()).isOne();
     }
 
@@ -48,15 +48,15 @@ class ReleaseBenchTest {
         assertThat(bare.writes())
                 .as("one create, twice more new pods, three times fewer old ones")
                 .isEqualTo(6);
-        assertThat(bare.moved()).isBetween(bare.pods(), bare.whole());
+        assertThat(bare.moved()).isBetween(bare.pods(), bare.total());
         assertThat(bare.first()).isLessThan(bench.release(10).first());
-        assertThat(left()).isEmpty();
+        assertThat(remainingDeployments()).isEmpty();
     }
 
     @Test
-    void manyAtOnceTakeHardlyLongerThanOne() {
+    void concurrentRolloutsTakeLittleLongerThanOne() {
         assertThat(bench.releases(20, 4)).isBetween(Duration.ofSeconds(2), Duration.ofSeconds(15));
         assertThat(bench.rollingUpdates(20, 4)).isBetween(Duration.ofSeconds(2), Duration.ofSeconds(15));
-        assertThat(left()).isEmpty();
+        assertThat(remainingDeployments()).isEmpty();
     }
 }

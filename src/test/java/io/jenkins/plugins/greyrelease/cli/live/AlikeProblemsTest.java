@@ -18,7 +18,7 @@ class AlikeProblemsTest {
     }
 
     @Test
-    void oneProblemOfManyClustersIsSaidOnce() {
+    void identicalProblemsOfSeveralClustersAreMerged() {
         assertThat(AlikeProblems.joined(List.of(
                         Message.inCluster("gd9-a", "pods: none\nfor an hour"),
                         Message.inCluster("gd9-b", "no answer"),

@@ -18,7 +18,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 class BatchCheckTest {
-    private final List<String> said = new CopyOnWriteArrayList<>();
+    private final List<String> output = new CopyOnWriteArrayList<>();
 
     @Command
     private static final class Given {
@@ -34,20 +34,20 @@ class BatchCheckTest {
     }
 
     @Test
-    void theQuestionAfterABatchNamesOldAndNewImages() throws Exception {
+    void batchPromptNamesOldAndNewImages() throws Exception {
         Verdict verdict = check("yes\n", "--ask")
-                .run(Map.of(), "batch 1/3 in gd9-a", "image cart:1 → cart:2", said::add)
+                .run(Map.of(), "batch 1/3 in gd9-a", "image cart:1 → cart:2", output::add)
                 .get(LastResort.MINUTES, TimeUnit.MINUTES);
         assertThat(verdict).isEqualTo(new Verdict.Unchecked("ann said yes"));
-        assertThat(said).containsExactly("batch 1/3 in gd9-a is done: image cart:1 → cart:2. Go on? [y/n]");
+        assertThat(output).containsExactly("batch 1/3 in gd9-a is done: image cart:1 → cart:2. Go on? [y/n]");
     }
 
     @Test
-    void aQuestionBeforeTheBeginningIsAskedWithoutAsk() throws Exception {
-        assertThat(check("no\n").confirmed("Release it all the same?", said::add))
+    void confirmationPromptDoesNotRequireTheAskOption() throws Exception {
+        assertThat(check("no\n").confirmed("Release it all the same?", output::add))
                 .isFalse();
-        assertThat(check("y\n").confirmed("Release it all the same?", said::add))
+        assertThat(check("y\n").confirmed("Release it all the same?", output::add))
                 .isTrue();
-        assertThat(said).containsExactly("Release it all the same? [y/n]", "Release it all the same? [y/n]");
+        assertThat(output).containsExactly("Release it all the same? [y/n]", "Release it all the same? [y/n]");
     }
 }

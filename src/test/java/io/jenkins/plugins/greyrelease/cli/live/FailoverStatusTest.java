@@ -48,7 +48,7 @@ class FailoverStatusTest {
     }
 
     @Test
-    void anAppThatIsFailedOverIsShownUntilItHasReturned() {
+    void failedOverAppIsShownUntilFailback() {
         sites.move("east", "west");
 
         assertThat(lines())
@@ -73,7 +73,7 @@ class FailoverStatusTest {
     }
 
     @Test
-    void anInterruptedReturnIsUnfinished() {
+    void interruptedFailbackIsUnfinished() {
         sites.move("east", "west");
         killAfterFirstScaling(Map.of("back", true));
 

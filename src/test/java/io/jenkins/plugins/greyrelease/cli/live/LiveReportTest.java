@@ -49,12 +49,12 @@ class LiveReportTest {
     }
 
     private static String[] run(String app, String... more) {
-        List<String> words =
+        List<String> args =
                 new ArrayList<>(List.of("run", "--app", "shop/" + app, "--image", app + ":2", "--batches", "1,rest"));
-        words.addAll(List.of("--context", "gd9-a,gd9-b"));
-        words.addAll(List.of("--kubeconfig", dir.resolve("kubeconfig").toString()));
-        words.addAll(List.of(more));
-        return words.toArray(String[]::new);
+        args.addAll(List.of("--context", "gd9-a,gd9-b"));
+        args.addAll(List.of("--kubeconfig", dir.resolve("kubeconfig").toString()));
+        args.addAll(List.of(more));
+        return args.toArray(String[]::new);
     }
 
     private Running waiting(String app) throws Exception {
@@ -67,7 +67,7 @@ class LiveReportTest {
     }
 
     @Test
-    void aReleaseThatWentThroughIsDrawn() throws IOException {
+    void successfulReleaseIsReported() throws IOException {
         assertThat(shell.grey(run("cart", "--check", "true", "--report", report("cart"))))
                 .as(shell.err())
                 .isEqualTo(ExitCodes.OK);
@@ -83,7 +83,7 @@ class LiveReportTest {
     }
 
     @Test
-    void aFailedCheckIsTheFirstThingToRead() throws IOException {
+    void failedCheckAppearsInTheBanner() throws IOException {
         assertThat(shell.grey(run("search", "--check", "false", "--report", report("search"))))
                 .as(shell.err())
                 .isEqualTo(ExitCodes.FAILED);
@@ -94,24 +94,24 @@ class LiveReportTest {
     }
 
     @Test
-    void aReleaseThatSomebodyAbortsHasOneToo() throws Exception {
+    void abortedReleaseIsReported() throws Exception {
         Running run = waiting("stop");
-        List<String> words = new ArrayList<>(List.of("abort", "--app", "shop/stop", "--context", "gd9-a,gd9-b"));
-        words.addAll(List.of("--kubeconfig", dir.resolve("kubeconfig").toString()));
-        assertThat(shell.grey(words.toArray(String[]::new))).as(shell.err()).isEqualTo(ExitCodes.OK);
-        assertThat(run.end()).as(run::said).isEqualTo(ExitCodes.ABORTED);
+        List<String> args = new ArrayList<>(List.of("abort", "--app", "shop/stop", "--context", "gd9-a,gd9-b"));
+        args.addAll(List.of("--kubeconfig", dir.resolve("kubeconfig").toString()));
+        assertThat(shell.grey(args.toArray(String[]::new))).as(shell.err()).isEqualTo(ExitCodes.OK);
+        assertThat(run.end()).as(run::output).isEqualTo(ExitCodes.ABORTED);
         assertThat(banner("stop")).contains("Stopped", "The release was rolled back");
     }
 
     @Test
-    void afterCtrlCItSaysHowToGoOn() throws Exception {
+    void reportShowsTheResumeCommandAfterCtrlC() throws Exception {
         Running run = waiting("hold");
-        assertThat(run.ctrlC()).as(run::said).isEqualTo(ExitCodes.ABORTED);
+        assertThat(run.ctrlC()).as(run::output).isEqualTo(ExitCodes.ABORTED);
         assertThat(banner("hold")).contains("Open", "Go on with: grey resume --app shop/hold");
     }
 
     @Test
-    void aPlaceWhereItCannotBeWrittenIsRefusedBeforeAnythingChanges() {
+    void unwritableReportPathIsRejectedBeforeAnyChange() {
         for (String bad :
                 List.of(dir.toString(), dir.resolve("no/such/report.html").toString())) {
             assertThat(shell.grey(run("gift", "--no-check", "--report", bad))).isEqualTo(ExitCodes.BAD_INPUT);
@@ -121,7 +121,7 @@ class LiveReportTest {
     }
 
     @Test
-    void aJenkinsfileHasItsStepsButNotTheirArguments() throws IOException {
+    void jenkinsfileReportListsStepsWithoutArguments() throws IOException {
         String file = shell.file("Jenkinsfile", """
                 stage('Release it') {
                   node { sh ": ${params.TOKEN}" }
@@ -130,10 +130,10 @@ class LiveReportTest {
                   }
                 }
                 """);
-        List<String> words = new ArrayList<>(List.of("run", file, "--param", "TOKEN=hush-hush"));
-        words.addAll(List.of("--context", "gd9-a,gd9-b", "--report", report("file")));
-        words.addAll(List.of("--kubeconfig", dir.resolve("kubeconfig").toString()));
-        assertThat(shell.grey(words.toArray(String[]::new)))
+        List<String> args = new ArrayList<>(List.of("run", file, "--param", "TOKEN=hush-hush"));
+        args.addAll(List.of("--context", "gd9-a,gd9-b", "--report", report("file")));
+        args.addAll(List.of("--kubeconfig", dir.resolve("kubeconfig").toString()));
+        assertThat(shell.grey(args.toArray(String[]::new)))
                 .as(shell.out() + shell.err())
                 .isEqualTo(ExitCodes.OK);
         assertThat(shell.read("file.html"))

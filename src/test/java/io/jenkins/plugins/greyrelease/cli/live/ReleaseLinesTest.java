@@ -51,7 +51,7 @@ class ReleaseLinesTest {
     }
 
     @Test
-    void aReleaseOverFortyClustersWithoutTroubleReadsInUnder150Lines() {
+    void successfulReleaseToFortyClustersLogsUnder150Lines() {
         release(
                 Duration.ofSeconds(30),
                 IntStream.range(0, 40).mapToObj(i -> "c" + i).toArray(String[]::new));
@@ -65,7 +65,7 @@ class ReleaseLinesTest {
     }
 
     @Test
-    void aCheckThatTakesItsTimeHasALineOfItsOwn() {
+    void slowCheckGetsItsOwnLine() {
         release(Duration.ofMinutes(2), "gd9-a");
         assertThat(lines)
                 .filteredOn(line -> line.contains("batch 1"))
@@ -75,7 +75,7 @@ class ReleaseLinesTest {
     }
 
     @Test
-    void aCommandFromElsewhereIsToldWithWhoGaveIt() {
+    void remoteCommandIsLoggedWithItsSender() {
         Rig rig = new Rig(41, "gd9-a").settled();
         new ReleaseLines(rig.time, (at, line) -> lines.add(line))
                 .event(new ReleaseEvent(

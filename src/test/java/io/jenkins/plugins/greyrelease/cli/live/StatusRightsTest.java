@@ -26,7 +26,7 @@ class StatusRightsTest {
     private final Rig rig = new Rig(5, "gd9-a").app("cart", 2).settled();
 
     @Test
-    void theRightsOfTheExampleAreEnoughAndAllOfThemAreNeeded() {
+    void exampleRbacRulesAreSufficientAndMinimal() {
         Granted granted = new Granted("status.yaml").in(rig.servers.get("gd9-a"), Rig.NS);
         FleetMember member = rig.fleet(new ControllerProcess()).members().get(0);
         rig.replacePods("gd9-a", "cart:v1");
@@ -50,7 +50,7 @@ class StatusRightsTest {
         rig.time.advance(Duration.ofSeconds(5));
         assertThat(images.join().clusters()).isEmpty();
         assertThat(images.join().findings()).hasSize(1);
-        granted.assertAllOfItIsNeeded();
+        granted.assertAllPermissionsUsed();
     }
 
     private FleetWatch watch(FleetMember member, Optional<AppKey> app) {

@@ -26,7 +26,7 @@ class StatusTextTest {
     private List<ClusterReading> clusters;
 
     @BeforeEach
-    void look() {
+    void readClusters() {
         rig.judge = batch -> new CompletableFuture<Verdict>();
         rig.start(rig.specs("cart", Rig.pods(1), Rig.rest()).build());
         rig.start(rig.specs("pay", Rig.pods(1), Rig.rest()).build());
@@ -52,7 +52,7 @@ class StatusTextTest {
     }
 
     @Test
-    void aTerminalWithFewRowsShowsEachReleaseInTwoAndSaysWhatItLacks() {
+    void shortTerminalShowsTwoLinesPerReleaseAndCountsTheRest() {
         assertThat(fitting(40)).contains("gd9-a  batch 1/2  new 1/1 ready");
         assertThat(fitting(4).lines())
                 .satisfiesExactly(
@@ -77,14 +77,14 @@ class StatusTextTest {
     }
 
     @Test
-    void timeAloneIsNoNews() {
+    void elapsedTimeAloneIsNotAChange() {
         assertThat(StatusText.withoutTimes(clusters, List.of(), rig.time.now()))
                 .isEqualTo(StatusText.withoutTimes(
                         clusters, List.of(), rig.time.now().plusSeconds(5)));
     }
 
     @Test
-    void aProgramGetsWhatPeopleSee() {
+    void jsonContainsTheSameStatusAsTheText() {
         JsonNode cart =
                 OverviewJson.of(clusters, rig.time.now()).path("releases").path(0);
         assertThat(cart.path("app").asText()).isEqualTo("cart");
@@ -101,7 +101,7 @@ class StatusTextTest {
     }
 
     @Test
-    void aTableIsPaddedWhereThatLeavesRoomForItsLastColumn() {
+    void tableIsPaddedOnlyIfItsLastColumnStillFits() {
         List<List<String>> rows =
                 List.of(List.of("shop/cart", "cart:1", "gd9-a, gd9-b"), List.of("shop/log", "log-collector:2", "nh-a"));
         assertThat(TextTables.fitted(rows, 38, "    "))

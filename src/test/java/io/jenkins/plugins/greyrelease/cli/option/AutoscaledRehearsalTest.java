@@ -30,7 +30,7 @@ class AutoscaledRehearsalTest {
     }
 
     /** Returns the successive desired replica counts. */
-    private List<String> wanted() throws IOException {
+    private List<String> desiredReplicas() throws IOException {
         return shell.read("trace.txt")
                 .lines()
                 .filter(line -> line.contains(" pods gd9-a cart "))
@@ -40,30 +40,30 @@ class AutoscaledRehearsalTest {
     }
 
     @Test
-    void anAutoscalerThatThePipelineWritesHoldsTheNumberUnderSteadyLoad() throws IOException {
+    void pipelineHpaKeepsReplicasConstantUnderSteadyLoad() throws IOException {
         for (String policy : List.of("cpu: '60%'", "cpu: '150m', metrics: ['external:queue=30']")) {
             int code = shell.rehearse(pipeline(policy));
 
             assertThat(code).as(shell.err()).isEqualTo(ExitCodes.OK);
             assertThat(shell.out()).contains("made up 10 pods", "[gd9-a] autoscaler of cart changes");
-            assertThat(wanted()).as(policy).containsExactly("10");
+            assertThat(desiredReplicas()).as(policy).containsExactly("10");
         }
     }
 
     @Test
-    void itFollowsALoadOfOnesOwnAndTheReportTellsThatPodsHadToStart() throws IOException {
+    void hpaFollowsACustomLoadAndTheScaleUpIsReported() throws IOException {
         String load = shell.file("load.csv", "0,cart,600\n3m,cart,600\n4m,cart,1200\n");
         int code = shell.rehearse(pipeline("cpu: '60%'"), "--load", load);
 
         assertThat(code).as(shell.err()).isEqualTo(ExitCodes.OK);
-        assertThat(wanted()).startsWith("10").endsWith("20");
+        assertThat(desiredReplicas()).startsWith("10").endsWith("20");
         assertThat(shell.out())
                 .contains("cart was asked for more pods and had to start them: in gd9-a")
                 .doesNotContain("fell below");
     }
 
     @Test
-    void aLoadOfAnAppThatIsNowhereIsRefused() throws IOException {
+    void loadForAnUnknownAppIsRejected() throws IOException {
         int code = shell.rehearse(pipeline("cpu: '60%'"), "--load", shell.file("load.csv", "0,card,600\n"));
 
         assertThat(code).isEqualTo(ExitCodes.BAD_INPUT);
@@ -71,7 +71,7 @@ class AutoscaledRehearsalTest {
     }
 
     @Test
-    void aRehearsalAsksNoPrometheusButItsLoad() throws IOException {
+    void queriesAreAnsweredFromTheLoadFileNotPrometheus() throws IOException {
         String config = shell.file("autoscale.yaml", """
             prometheus: http://127.0.0.1:1
             apps:

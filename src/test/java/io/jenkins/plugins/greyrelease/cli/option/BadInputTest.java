@@ -45,7 +45,7 @@ class BadInputTest {
     }
 
     /** Asserts a rejection before the rehearsal starts, with one message on stderr and no other output. */
-    private void refusedAtOnce(String message, String... args) {
+    private void assertRejectedEarly(String message, String... args) {
         assertThat(shell.grey(args)).as(shell.err()).isEqualTo(ExitCodes.BAD_INPUT);
         assertThat(shell.out()).isEmpty();
         assertThat(shell.err())
@@ -55,8 +55,8 @@ class BadInputTest {
                 .doesNotContain("Exception");
     }
 
-    private void refusedAtOnceWith(String message, String option, String file) {
-        refusedAtOnce(
+    private void assertFileRejectedEarly(String message, String option, String file) {
+        assertRejectedEarly(
                 message,
                 "rehearse",
                 good,
@@ -68,7 +68,7 @@ class BadInputTest {
     }
 
     /** Asserts a rejection by a pipeline step, with its source position and without any new pods. */
-    private void refusedByTheStep(String message, String jenkinsfile, String... more) throws IOException {
+    private void assertRejectedByStep(String message, String jenkinsfile, String... more) throws IOException {
         String file = shell.file("Jenkinsfile", jenkinsfile);
         String[] args = java.util.Arrays.copyOf(more, more.length + 1);
         args[more.length] = "--json";
@@ -87,30 +87,30 @@ class BadInputTest {
     @Scenario("malformed fleet.yaml")
     @Test
     void aFleetThatIsNoYamlOrNoFleetIsNamedWithItsLine() throws IOException {
-        refusedAtOnceWith("fleet.yaml:1", "--fleet", shell.file("fleet.yaml", "clusters: ["));
-        refusedAtOnceWith("a list is needed", "--fleet", shell.file("fleet.yaml", "clusters: {a: 1}"));
-        refusedAtOnceWith(
+        assertFileRejectedEarly("fleet.yaml:1", "--fleet", shell.file("fleet.yaml", "clusters: ["));
+        assertFileRejectedEarly("a list is needed", "--fleet", shell.file("fleet.yaml", "clusters: {a: 1}"));
+        assertFileRejectedEarly(
                 "fleet.yaml:2: clusters[0]: unknown key 'nodess'",
                 "--fleet",
                 shell.file("fleet.yaml", "clusters:\n  - {name: a, nodess: 3}\n"));
-        refusedAtOnceWith("is a directory", "--fleet", dir.toString());
+        assertFileRejectedEarly("is a directory", "--fleet", dir.toString());
     }
 
     @Scenario("malformed manifests")
     @Test
     void manifestsThatAreNoYamlOrThatAClusterWouldNotTakeAreRefused() throws IOException {
-        refusedAtOnceWith(
+        assertFileRejectedEarly(
                 "m.yaml, document 1, line 2", "--manifests", shell.file("m.yaml", "kind: Deployment\nmetadata: {"));
-        refusedAtOnceWith(
+        assertFileRejectedEarly(
                 "`selector` does not match template `labels`",
                 "--manifests",
                 shell.file("m.yaml", WORKLOAD.formatted("Deployment", "other")));
-        refusedAtOnceWith("no such file", "--manifests", "/nowhere/m.yaml");
+        assertFileRejectedEarly("no such file", "--manifests", "/nowhere/m.yaml");
     }
 
     /** Jenkins also runs the steps that precede the misspelled step. */
     @Test
-    void aMisspeltStepOfJenkinsIsRefusedWhenTheRunGetsThere() throws IOException {
+    void misspelledJenkinsStepIsRejectedWhenReached() throws IOException {
         assertThat(shell.grey("rehearse", shell.file("Jenkinsfile", "echo 'x'\nnode {\n  ehco 'x'\n}\n")))
                 .isEqualTo(ExitCodes.BAD_INPUT);
         assertThat(shell.out()).containsSubsequence("  x", "Jenkinsfile:3:3: no step 'ehco'; did you mean 'echo'?");
@@ -119,22 +119,24 @@ class BadInputTest {
     @Scenario("malformed Jenkinsfile")
     @Test
     void aJenkinsfileWithAMistakeIsNamedWithLineAndColumn() throws IOException {
-        refusedAtOnce("Jenkinsfile:3:1: expecting '}'", "rehearse", shell.file("Jenkinsfile", "node {\n  echo 'x'\n"));
-        refusedAtOnce(
+        assertRejectedEarly(
+                "Jenkinsfile:3:1: expecting '}'", "rehearse", shell.file("Jenkinsfile", "node {\n  echo 'x'\n"));
+        assertRejectedEarly(
                 "canaryBatch: no parameter 'batchs'; did you mean 'batches'?",
                 "rehearse",
                 shell.file("Jenkinsfile", "canaryBatch(app: 'cart', batchs: [1]) { }"));
         Files.write(dir.resolve("Jenkinsfile"), new byte[] {(byte) 0xc3, (byte) 0x28});
-        refusedAtOnce("is not UTF-8 text: line 1 has the byte 0xC3", "rehearse", good);
-        refusedAtOnce("is a directory", "rehearse", dir.toString());
-        refusedAtOnce("no such file", "rehearse", dir.resolve("none").toString());
+        assertRejectedEarly("is not UTF-8 text: line 1 has the byte 0xC3", "rehearse", good);
+        assertRejectedEarly("is a directory", "rehearse", dir.toString());
+        assertRejectedEarly("no such file", "rehearse", dir.resolve("none").toString());
     }
 
     @Test
-    void aMalformedPlanIsRefusedInItsOwnWords() throws IOException {
-        refusedAtOnce("is no plan: Unexpected end", "plan", "--read", shell.file("plan.json", "{\"kind\": "));
-        refusedAtOnce("is no plan that grey wrote", "plan", "--read", shell.file("plan.json", "[]"));
-        refusedAtOnce("is no plan that grey wrote: hash", "plan", "--read", shell.file("plan.json", "{\"hash\": []}"));
+    void malformedPlanIsRejectedWithASpecificMessage() throws IOException {
+        assertRejectedEarly("is no plan: Unexpected end", "plan", "--read", shell.file("plan.json", "{\"kind\": "));
+        assertRejectedEarly("is no plan that grey wrote", "plan", "--read", shell.file("plan.json", "[]"));
+        assertRejectedEarly(
+                "is no plan that grey wrote: hash", "plan", "--read", shell.file("plan.json", "{\"hash\": []}"));
     }
 
     @Scenario("a 10 MB manifest")
@@ -142,45 +144,45 @@ class BadInputTest {
     void aManifestOfTenMegabytesIsRefusedWithTheLimit() throws IOException {
         String big =
                 "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: big}\ndata:\n  x: '" + "y".repeat(10 << 20) + "'\n";
-        refusedAtOnceWith("at most 8388608 are read (8 MiB)", "--manifests", shell.file("big.yaml", big));
+        assertFileRejectedEarly("at most 8388608 are read (8 MiB)", "--manifests", shell.file("big.yaml", big));
     }
 
     @Scenario("unicode and very long names")
     @Test
     void namesThatKubernetesDoesNotTakeAreRefusedWithWhatItTakes() throws IOException {
-        refusedByTheStep("app: 'корзина': must be a Kubernetes name", release("корзина", "a", "[1, 'rest']"));
-        refusedByTheStep("at most 253 characters", release("x".repeat(254), "a", "[1, 'rest']"));
-        refusedByTheStep("256 characters long", release("x".repeat(250), "a", "[1, 'rest']"));
+        assertRejectedByStep("app: 'корзина': must be a Kubernetes name", release("корзина", "a", "[1, 'rest']"));
+        assertRejectedByStep("at most 253 characters", release("x".repeat(254), "a", "[1, 'rest']"));
+        assertRejectedByStep("256 characters long", release("x".repeat(250), "a", "[1, 'rest']"));
     }
 
     @Scenario("names that only differ in case")
     @Test
     void namesThatOnlyDifferInCaseAreNotTakenForEachOther() throws IOException {
-        refusedAtOnceWith(
+        assertFileRejectedEarly(
                 "'A' differs from 'a' by letter case only",
                 "--fleet",
                 shell.file("fleet.yaml", "clusters: [{name: a}, {name: A}]"));
-        refusedByTheStep(
+        assertRejectedByStep(
                 "'A': is no cluster of the fleet; did you mean 'a'?",
                 release("cart", "A", "[1, 'rest']"),
                 "--fleet",
                 shell.file("fleet.yaml", "clusters: [{name: a}]"));
-        refusedByTheStep("app: 'Cart': must be a Kubernetes name", release("Cart", "a", "[1, 'rest']"));
+        assertRejectedByStep("app: 'Cart': must be a Kubernetes name", release("Cart", "a", "[1, 'rest']"));
     }
 
     @Test
-    void whatTheClustersDoNotHaveIsRefusedByTheStep() throws IOException {
-        refusedByTheStep(
+    void unknownClusterOrDeploymentIsRejectedByTheStep() throws IOException {
+        assertRejectedByStep(
                 "'nope': is no cluster of the fleet (known: a)",
                 release("cart", "nope", "[1, 'rest']"),
                 "--fleet",
                 shell.file("fleet.yaml", "clusters: [{name: a}]"));
-        refusedByTheStep(
+        assertRejectedByStep(
                 "cart in namespace shop is a StatefulSet",
                 release("cart", "a", "[1, 'rest']"),
                 "--manifests",
                 shell.file("m.yaml", WORKLOAD.formatted("StatefulSet", "cart")));
-        refusedByTheStep(
+        assertRejectedByStep(
                 "there is no Deployment web in namespace shop",
                 release("web", "a", "[1, 'rest']"),
                 "--manifests",
@@ -188,30 +190,32 @@ class BadInputTest {
     }
 
     @Test
-    void batchesThatDoNotAddUpSayByHowMuch() throws IOException {
-        refusedByTheStep("cover 5 of the 10 pods of cluster a, 5 are missing", release("cart", "a", "[1, 4]"));
+    void insufficientBatchesReportTheShortfall() throws IOException {
+        assertRejectedByStep("cover 5 of the 10 pods of cluster a, 5 are missing", release("cart", "a", "[1, 4]"));
     }
 
     @Test
-    void everyArgumentOfTheWrongTypeIsSaidAtOnce() throws IOException {
-        refusedByTheStep("canaryBatch: 4 problems", "canaryBatch(app: 7.5, image: ['x'], batches: 'x', spread: 9) { }");
+    void allArgumentTypeErrorsAreReportedTogether() throws IOException {
+        assertRejectedByStep(
+                "canaryBatch: 4 problems", "canaryBatch(app: 7.5, image: ['x'], batches: 'x', spread: 9) { }");
     }
 
     @Test
-    void aReportThatCannotBeWrittenIsSaidBeforeAnythingRuns() {
-        refusedAtOnce("/nowhere: no such file or directory", "rehearse", good, "--report", "/nowhere/report.html");
-        refusedAtOnce("is a directory", "rehearse", good, "--trace", dir.toString());
+    void unwritableReportIsRejectedBeforeAnythingRuns() {
+        assertRejectedEarly(
+                "/nowhere: no such file or directory", "rehearse", good, "--report", "/nowhere/report.html");
+        assertRejectedEarly("is a directory", "rehearse", good, "--trace", dir.toString());
     }
 
     @Test
-    void aWrongFaultIsOneProblemAndListsWhatThereIs() {
-        refusedAtOnce(
+    void unknownFaultIsOneErrorThatListsValidFaults() {
+        assertRejectedEarly(
                 "did you mean 'broken-image'?\nWhat --fault takes:\n", "rehearse", good, "--fault", "broken-imgae");
         assertThat(shell.err()).startsWith("grey: rehearse: --fault: ");
     }
 
     @Test
-    void aReleaseWithoutABlockIsRefusedWhereItStands() throws IOException {
+    void releaseWithoutABlockIsRejectedWithItsPosition() throws IOException {
         String blockless = shell.file("Blockless", release("cart", "a", "[1]").replace(" { }", ""));
         assertThat(shell.grey(
                         "rehearse", blockless, "--report", dir.resolve("r.html").toString()))

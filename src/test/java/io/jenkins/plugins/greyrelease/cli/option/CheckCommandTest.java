@@ -35,7 +35,7 @@ class CheckCommandTest {
                 "sh",
                 "sh\n./not-there.sh"
             })
-    void whatTheShellHasOrOnlyItCanTellIsLeftToIt(String command) throws Exception {
+    void existingOrDynamicCommandsAreAccepted(String command) throws Exception {
         assertThat(CheckCommand.problem(command)).isEmpty();
     }
 
@@ -50,12 +50,12 @@ class CheckCommandTest {
                 "sh ./not-there.sh",
                 "bash not-there.sh $GREY_CLUSTER"
             })
-    void whatIsNotThereIsKnownBefore(String command) throws Exception {
+    void missingCommandIsDetectedInAdvance(String command) throws Exception {
         assertThat(CheckCommand.problem(command)).get().asString().startsWith("there is no ");
     }
 
     @Test
-    void aFileThatCannotBeExecutedIsNamedWithWhatMendsIt() throws Exception {
+    void nonExecutableFileIsReportedWithTheFix() throws Exception {
         Path file = Files.writeString(dir.resolve("smoke test.sh"), "exit 0");
         assertThat(CheckCommand.problem("'" + file + "' x"))
                 .contains("'" + file + "' cannot be executed; chmod +x '" + file + "'");
@@ -66,7 +66,7 @@ class CheckCommandTest {
     }
 
     @Test
-    void aCheckOfNothingIsNone() throws Exception {
+    void blankCheckIsRejected() throws Exception {
         assertThat(CheckCommand.problem(" ")).get().asString().contains("--no-check");
     }
 

@@ -38,7 +38,7 @@ class DockerLoginsTest {
     }
 
     @Test
-    void aUserIsFoundByTheHostHoweverTheEntryIsNamed() throws IOException {
+    void entryIsFoundByHostOrUrl() throws IOException {
         ServiceLogin.Basic robot = new ServiceLogin.Basic("robot$grey", SECRET);
         for (String entry :
                 new String[] {"harbor.example:8443", "https://harbor.example:8443", "https://Harbor.Example:8443/v1/"
@@ -52,7 +52,7 @@ class DockerLoginsTest {
     }
 
     @Test
-    void podmanWritesUserAndPasswordAsTheyAre() throws IOException {
+    void plainUserAndPasswordFromPodmanAreRead() throws IOException {
         assertThat(config("{\"auths\": {\"h.example\": {\"username\": \"ada\", \"password\": \"" + SECRET + "\"}}}")
                         .at("h.example"))
                 .contains(new ServiceLogin.Basic("ada", SECRET));
@@ -60,7 +60,7 @@ class DockerLoginsTest {
 
     /** 'az acr login' stores a user without a password, plus a token (see BuildKit, session/auth/authprovider). */
     @Test
-    void aTokenThatGetsOthersIsFoundInsteadOfAPassword() throws IOException {
+    void identityTokenIsUsedInsteadOfAPassword() throws IOException {
         String user = auth("00000000-0000-0000-0000-000000000000:");
         assertThat(config("{\"auths\": {\"shop.azurecr.io\": {\"auth\": \"" + user + "\", \"identitytoken\": \""
                                 + SECRET + "\"}}}")
@@ -69,12 +69,12 @@ class DockerLoginsTest {
     }
 
     @Test
-    void theLoginOfDockerHubIsFoundByTheHostOfItsImages() throws IOException {
+    void dockerHubCredentialsAreFoundByImageHost() throws IOException {
         assertThat(loggedIn("https://index.docker.io/v1/").at("docker.io")).isPresent();
     }
 
     @Test
-    void whoIsNotLoggedInIsNobody() throws IOException {
+    void missingEntryYieldsNoCredentials() throws IOException {
         assertThat(DockerLogins.of(Map.of(), home).at("h.example"))
                 .as("no file")
                 .isEmpty();
@@ -85,7 +85,7 @@ class DockerLoginsTest {
     }
 
     @Test
-    void anotherFolderCanHoldTheFile() throws IOException {
+    void dockerConfigVariableOverridesTheDirectory() throws IOException {
         loggedIn("h.example");
         DockerLogins moved =
                 DockerLogins.of(Map.of("DOCKER_CONFIG", home.resolve(".docker").toString()), home.resolve("elsewhere"));
@@ -93,7 +93,7 @@ class DockerLoginsTest {
     }
 
     @Test
-    void aPasswordThatACredentialHelperKeepsIsNotAskedForAndThatIsSaid() throws IOException {
+    void credentialHelperIsReportedAsUnsupported() throws IOException {
         DockerLogins one = config("{\"credHelpers\": {\"h.example\": \"pass\"}}");
         assertThatThrownBy(() -> one.at("h.example"))
                 .isInstanceOf(IllegalStateException.class)
@@ -105,7 +105,7 @@ class DockerLoginsTest {
     }
 
     @Test
-    void aFileThatIsBrokenIsNamedAndNothingOfItIsQuoted() throws IOException {
+    void corruptFileIsReportedWithoutQuotingIt() throws IOException {
         DockerLogins broken = config("{\"auths\": \"" + SECRET);
         assertThatThrownBy(() -> broken.at("h.example"))
                 .hasMessage(home.resolve(".docker/config.json") + " is no JSON")
@@ -121,7 +121,7 @@ class DockerLoginsTest {
     }
 
     @Test
-    void aRegistryWithoutCredentialsInTheFleetIsSignedInToAsThatUser() throws IOException {
+    void registryWithoutFleetCredentialsUsesDockerLogin() throws IOException {
         RegistrySpec spec =
                 new RegistrySpec("gd9", "", "https://h.example", Optional.empty(), Optional.empty(), Optional.empty());
         CredentialsFolder folder = new CredentialsFolder(Optional.of(home));
@@ -131,7 +131,7 @@ class DockerLoginsTest {
     }
 
     @Test
-    void credentialsOfTheFleetComeBeforeThatUser() throws IOException {
+    void fleetCredentialsTakePrecedenceOverDockerLogin() throws IOException {
         RegistrySpec spec = new RegistrySpec(
                 "gd9", "", "https://h.example", Optional.of("harbor"), Optional.empty(), Optional.empty());
         Files.writeString(home.resolve("harbor"), "bob:" + SECRET + "\n");

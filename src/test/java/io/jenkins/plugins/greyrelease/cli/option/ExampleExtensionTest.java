@@ -52,7 +52,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Compiles {@code examples/extension} against this product and loads it. */
 class ExampleExtensionTest {
     private static final Path SOURCES = Path.of("examples/extension/src/main");
-    private static final Instant BEGIN = Instant.parse("2026-12-20T10:15:00Z");
+    private static final Instant START = Instant.parse("2026-12-20T10:15:00Z");
 
     @TempDir
     private static Path jars;
@@ -98,23 +98,23 @@ class ExampleExtensionTest {
 
     /** Returns 2 requests per second for each pod, in the JSON format of Graphite's "Render URL API" documentation. */
     private static HttpReply graphite(HttpCall call) {
-        ArrayNode answer = new ObjectMapper().createArrayNode();
+        ArrayNode response = new ObjectMapper().createArrayNode();
         long seconds = Long.parseLong(call.query().get("until"))
                 - Long.parseLong(call.query().get("from"));
         Map.of("cart-79445f78d9-abcde", 0.01, "cart-x7f2a-86b9c8f58f-klmno", 0.2)
                 .forEach((pod, errors) -> Map.of("requests", 2.0, "errors", 2 * errors)
                         .forEach((counter, rate) -> {
-                            ArrayNode points = answer.addObject()
+                            ArrayNode points = response.addObject()
                                     .put("target", "stats_counts.shop." + pod + "." + counter)
                                     .putArray("datapoints");
                             points.addArray().add(Math.floor(seconds * rate)).add(1);
                             points.addArray().addNull().add(2);
                         }));
-        return HttpReply.json(200, answer);
+        return HttpReply.json(200, response);
     }
 
     @Test
-    void greyAsksItsSourceOfMetrics() throws IOException, InterruptedException {
+    void greyQueriesTheExampleMetricSource() throws IOException, InterruptedException {
         try (LoopbackSite server = LoopbackSite.plain(ExampleExtensionTest::graphite)) {
             Files.writeString(dir.resolve("token"), "t");
             Files.writeString(dir.resolve("fleet.yaml"), """
@@ -128,25 +128,25 @@ class ExampleExtensionTest {
     }
 
     private String grey(Map<String, String> environment) throws IOException, InterruptedException {
-        Path said = dir.resolve("said");
+        Path output = dir.resolve("said");
         ProcessBuilder builder = new ProcessBuilder(OwnProcess.grey(
                         "gate",
-                        "--replay=" + BEGIN,
+                        "--replay=" + START,
                         "--fleet=" + dir.resolve("fleet.yaml"),
                         "--credentials=" + dir,
                         "--app=shop/cart",
                         "--old=cart-79445f78d9",
                         "--new=cart-x7f2a-86b9c8f58f"))
                 .redirectErrorStream(true)
-                .redirectOutput(said.toFile());
+                .redirectOutput(output.toFile());
         builder.environment().remove(ExtensionJars.FOLDER);
         builder.environment().putAll(environment);
         builder.start().waitFor();
-        return Files.readString(said);
+        return Files.readString(output);
     }
 
     @Test
-    void itsFormTellsAReceiver() throws Exception {
+    void exampleNotificationFormatReachesTheReceiver() throws Exception {
         List<HttpCall> calls = new CopyOnWriteArrayList<>();
         try (LiveScheduler scheduler = new LiveScheduler(1, Throwable::printStackTrace);
                 LoopbackSite robot = LoopbackSite.plain(call -> {
@@ -160,14 +160,14 @@ class ExampleExtensionTest {
                     scheduler,
                     new RandomIds(),
                     installed());
-            NoticeDelivery.tried(
+            NoticeDelivery.sendOnce(
                             destinations
                                     .of(FleetReader.read("fleet.yaml", """
                                                     clusters: [{name: a}]
                                                     notify: [{name: chat, form: robot, url: "%s", secret: s, credentials: t}]
                                                     """.formatted(robot.url())), "")
                                     .get(0),
-                            Notice.test(BEGIN, "", "a trial"))
+                            Notice.test(START, "", "a trial"))
                     .get(LastResort.MINUTES, TimeUnit.MINUTES);
         }
         assertThat(calls).singleElement().satisfies(call -> {
@@ -186,7 +186,7 @@ class ExampleExtensionTest {
     }
 
     @Test
-    void itsBackendDividesRequestsAndUndoesIt() {
+    void exampleTrafficBackendSplitsAndRestoresTheRoute() {
         GenericKubernetesResource service = Serialization.unmarshal("""
                 apiVersion: traefik.io/v1alpha1
                 kind: TraefikService
@@ -209,7 +209,7 @@ class ExampleExtensionTest {
     }
 
     @Test
-    void jenkinsFindsAllOfThem() throws IOException {
+    void allExampleExtensionsAreIndexedForJenkins() throws IOException {
         try (URLClassLoader loader = new URLClassLoader(
                 new URL[] {jars.resolve("grey-example.jar").toUri().toURL()},
                 getClass().getClassLoader())) {

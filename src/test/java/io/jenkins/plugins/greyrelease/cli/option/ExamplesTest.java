@@ -37,7 +37,7 @@ class ExamplesTest {
     private static ServedClusters clusters;
 
     @TempDir
-    private static Path ofAll;
+    private static Path sharedDir;
 
     @TempDir
     private Path dir;
@@ -61,9 +61,9 @@ class ExamplesTest {
         try {
             if (clusters == null) {
                 clusters = ServedClusters.of(FLEET.resolve("fleet.yaml"), FLEET.resolve("manifests/cart.yaml"));
-                Files.writeString(ofAll.resolve(SIMULATED), clusters.kubeconfig());
+                Files.writeString(sharedDir.resolve(SIMULATED), clusters.kubeconfig());
             }
-            return ofAll.resolve(SIMULATED).toString();
+            return sharedDir.resolve(SIMULATED).toString();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -120,16 +120,16 @@ class ExamplesTest {
 
     @ParameterizedTest
     @MethodSource("commandsOfTheManual")
-    void everyCommandOfTheManualDoesWhatItSays(String line) throws IOException {
-        List<String> words = Arrays.stream(line.split(" +"))
+    void everyCommandInTheManualWorks(String line) throws IOException {
+        List<String> args = Arrays.stream(line.split(" +"))
                 .skip(1)
                 .map(word -> word.equals(SIMULATED) ? kubeconfig() : word)
                 .toList();
         boolean broken = line.contains("broken-image");
-        boolean runs = words.contains("rehearse") && !words.contains("--help");
+        boolean runs = args.contains("rehearse") && !args.contains("--help");
         int code = runs
-                ? shell.rehearse(words.get(1), words.subList(2, words.size()).toArray(String[]::new))
-                : shell.grey(words.toArray(String[]::new));
+                ? shell.rehearse(args.get(1), args.subList(2, args.size()).toArray(String[]::new))
+                : shell.grey(args.toArray(String[]::new));
         assertThat(code).as(shell.err()).isEqualTo(broken ? ExitCodes.FAILED : ExitCodes.OK);
         assertThat(shell.err()).isEmpty();
         if (runs) {
@@ -151,7 +151,7 @@ class ExamplesTest {
     }
 
     @Test
-    void theAutoscaledExampleFollowsItsLoadAndGivesTheAutoscalerBack() throws IOException {
+    void autoscaledExampleFollowsItsLoadAndRestoresTheHpa() throws IOException {
         int code = shell.rehearse(
                 PIPELINES.resolve("autoscaled.Jenkinsfile").toString(),
                 "--manifests",
@@ -161,19 +161,19 @@ class ExamplesTest {
                 "--json");
         assertThat(code).as(shell.err()).isEqualTo(ExitCodes.OK);
         assertThat(shell.json().get("violations")).isEmpty();
-        int most = 0;
+        int peak = 0;
         for (var sample : shell.json().get("samples")) {
-            most = Math.max(
-                    most,
+            peak = Math.max(
+                    peak,
                     sample.get("oldReady").asInt() + sample.get("newReady").asInt());
         }
-        assertThat(most).isBetween(15, 40);
+        assertThat(peak).isBetween(15, 40);
         assertThat(shell.read("trace.txt"))
                 .contains("freeze horizontalpodautoscaler/search", "thaw horizontalpodautoscaler/search");
     }
 
     @Test
-    void anAutoscaleBesideAReleaseScalesBeforeAndStandsStillMeanwhile() throws IOException {
+    void greyAutoscaleWaitsDuringARelease() throws IOException {
         int code = shell.rehearse(
                 PIPELINES.resolve("one-cluster.Jenkinsfile").toString(),
                 "--manifests",
@@ -201,7 +201,7 @@ class ExamplesTest {
     }
 
     @Test
-    void theExampleOfADockerfileIsBuiltWhereTheFleetSaysSo() throws IOException {
+    void dockerfileExampleIsBuiltInTheConfiguredCluster() throws IOException {
         String fleet = FLEET.resolve("registries.yaml").toString();
         assertThat(shell.rehearse(PIPELINES.resolve(BASE_IMAGE).toString(), "--fleet", fleet))
                 .as(shell.err())
@@ -212,7 +212,7 @@ class ExamplesTest {
     }
 
     @Test
-    void thereIsNoExampleThatNoTestRuns() throws IOException {
+    void everyExampleIsCoveredByATest() throws IOException {
         StringBuilder read = new StringBuilder();
         try (Stream<Path> files = Files.list(PIPELINES)) {
             for (Path file : files.filter(each -> each.toString().endsWith(".Jenkinsfile"))
@@ -244,7 +244,7 @@ class ExamplesTest {
     }
 
     @Test
-    void theManualSaysWhatTheExitCodesMeanAsTheHelpDoes() throws IOException {
+    void exitCodesInTheManualMatchTheHelp() throws IOException {
         String manual = manual().replace("`", "");
         for (String code : ExitCodes.listed()) {
             String number = code.substring(0, code.indexOf(':')).strip();

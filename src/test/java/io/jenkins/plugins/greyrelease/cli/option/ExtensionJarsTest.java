@@ -37,7 +37,7 @@ class ExtensionJarsTest {
     }
 
     @Test
-    void allJarsOfTheFolderCount() throws IOException {
+    void allJarsInTheDirectoryAreLoaded() throws IOException {
         jar("one.jar", Hello.class);
         jar("two.jar", Bonjour.class);
         Files.writeString(folder.resolve("notes.txt"), "no jar");
@@ -49,13 +49,13 @@ class ExtensionJarsTest {
     }
 
     @Test
-    void withoutAFolderThereAreThoseOfTheProduct() {
+    void onlyBuiltInExtensionsAreUsedWithoutADirectory() {
         assertThat(ExtensionJars.of(Map.of())).isSameAs(Extensions.INCLUDED);
         assertThat(ExtensionJars.of(Map.of("GREY_EXTENSIONS", ""))).isSameAs(Extensions.INCLUDED);
     }
 
     @Test
-    void aFolderThatIsNotThereIsSaid() {
+    void missingDirectoryIsReported() {
         String gone = folder.resolve("gone").toString();
 
         assertThatThrownBy(() -> ExtensionJars.of(Map.of("GREY_EXTENSIONS", gone)))

@@ -35,14 +35,14 @@ class FleetOptionsTest {
     }
 
     @Test
-    void contextsAreClustersUnderTheirOwnNameOrAnother() throws IOException {
+    void contextsBecomeClustersWithOptionalAliases() throws IOException {
         assertThat(spec("--context", "gd9-a,nh-a=arn:aws:eks:prod").clusters())
                 .extracting(ClusterSpec::name)
                 .containsExactly("gd9-a", "nh-a");
     }
 
     @Test
-    void everythingThatIsWrongWithTheWayToTheClustersIsSaidAtOnce() throws IOException {
+    void allClusterAccessErrorsAreReportedTogether() throws IOException {
         String fleet = file("clusters: [{name: gd9-a, context: gd9-x}, {name: gd9-b}, {name: nh-a, server:"
                 + " 'https://nh.example', credentials: nh-token}]");
 
@@ -57,7 +57,7 @@ class FleetOptionsTest {
     }
 
     @Test
-    void ofTheClustersSomeCanBeChosen() throws IOException {
+    void clustersOptionSelectsASubset() throws IOException {
         String fleet = file("clusters: [{name: a, idc: gd9, context: gd9-a}, {name: b}, {name: c, context: gd9-a}]");
 
         assertThat(spec("--fleet", fleet, "--clusters", "c,idc:gd9").clusters())
@@ -68,7 +68,7 @@ class FleetOptionsTest {
     }
 
     @Test
-    void credentialsAreFilesOfAFolder() throws IOException {
+    void credentialsAreReadFromADirectory() throws IOException {
         Files.writeString(dir.resolve("nh-token"), "secret\n");
         String fleet = file("clusters: [{name: nh-a, server: 'https://nh.example', credentials: nh-token}]");
 
@@ -79,7 +79,7 @@ class FleetOptionsTest {
     }
 
     @Test
-    void whichClustersAreMeantIsSaidOnce() {
+    void exactlyOneOfFleetAndContextIsRequired() {
         assertThatThrownBy(this::spec)
                 .isInstanceOf(ParameterException.class)
                 .hasMessage(
@@ -114,11 +114,11 @@ class FleetOptionsTest {
     }
 
     @Test
-    void whereNoFleetIsNamedTheVariableCountsAndThenTheFileHere(@TempDir Path folder) throws IOException {
+    void defaultFleetComesFromTheVariableThenTheLocalFile(@TempDir Path folder) throws IOException {
         Path here = folder.resolve("fleet.yaml");
-        assertThat(FleetOptions.usual(null, here)).isEmpty();
+        assertThat(FleetOptions.defaultFleetFile(null, here)).isEmpty();
         Files.writeString(here, "clusters: []");
-        assertThat(FleetOptions.usual("", here)).contains(here);
-        assertThat(FleetOptions.usual("other.yaml", here)).contains(Path.of("other.yaml"));
+        assertThat(FleetOptions.defaultFleetFile("", here)).contains(here);
+        assertThat(FleetOptions.defaultFleetFile("other.yaml", here)).contains(Path.of("other.yaml"));
     }
 }

@@ -23,7 +23,7 @@ class KnownNamesTest {
     }
 
     @Test
-    void areNoneWithoutAFileThatCanBeRead() throws IOException {
+    void unreadableFilesYieldNoNames() throws IOException {
         Path none = dir.resolve("none.yaml");
         Path bad = Files.writeString(dir.resolve("bad.yaml"), "clusters: [{");
         assertThat(KnownNames.clusters(Optional.empty())).isEmpty();
@@ -35,7 +35,7 @@ class KnownNamesTest {
 
     /** A shell would execute the second name, which may come from an untrusted kubeconfig. */
     @Test
-    void areThoseThatNeedNoQuotesInAShell() throws IOException {
+    void namesThatNeedShellQuotingAreOmitted() throws IOException {
         Path config = Files.writeString(
                 dir.resolve("config"),
                 "contexts: [{name: 'arn:aws:eks:eu:1:cluster/a', context: {}}, {name: '$(date)', context: {}}]");

@@ -56,27 +56,27 @@ class LiveCommandsTest {
         shell = new Shell(dir);
     }
 
-    private static String[] words(String line) {
-        List<String> words = new ArrayList<>(List.of(line.split(" +")));
-        words.addAll(List.of("--context", "gd9-a,gd9-b"));
-        words.addAll(List.of("--kubeconfig", dir.resolve("kubeconfig").toString()));
-        return words.toArray(String[]::new);
+    private static String[] args(String line) {
+        List<String> args = new ArrayList<>(List.of(line.split(" +")));
+        args.addAll(List.of("--context", "gd9-a,gd9-b"));
+        args.addAll(List.of("--kubeconfig", dir.resolve("kubeconfig").toString()));
+        return args.toArray(String[]::new);
     }
 
     private int grey(String line) {
-        return shell.grey(words(line));
+        return shell.grey(args(line));
     }
 
-    private Running begun(String app, String... more) throws Exception {
-        List<String> words =
-                new ArrayList<>(List.of(words("run --app shop/" + app + " --image " + app + ":2 --batches 1,rest")));
-        words.addAll(List.of("--check", "echo it runs; exec sleep 300"));
-        words.addAll(List.of(more));
-        return new Running("| it runs", words.toArray(String[]::new));
+    private Running startRelease(String app, String... more) throws Exception {
+        List<String> args =
+                new ArrayList<>(List.of(args("run --app shop/" + app + " --image " + app + ":2 --batches 1,rest")));
+        args.addAll(List.of("--check", "echo it runs; exec sleep 300"));
+        args.addAll(List.of(more));
+        return new Running("| it runs", args.toArray(String[]::new));
     }
 
     @Test
-    void aReleaseIsPlannedAsItThenRunsAndItsCheckSeesItsBatches() {
+    void releaseMatchesItsPlanAndPassesBatchesToItsCheck() {
         assertThat(grey("plan --against live --app shop/cart --image cart:2 --batches 1,rest"))
                 .as(shell.err())
                 .isEqualTo(ExitCodes.OK);
@@ -86,11 +86,11 @@ class LiveCommandsTest {
         assertThat(grey("status")).as(shell.err()).isEqualTo(ExitCodes.OK);
         assertThat(shell.out()).contains("nothing is under way");
 
-        List<String> words = new ArrayList<>(List.of(words("run --app shop/cart --image cart:2 --batches 1,rest")));
+        List<String> args = new ArrayList<>(List.of(args("run --app shop/cart --image cart:2 --batches 1,rest")));
         // The check prints bold escape sequences.
-        words.addAll(List.of(
+        args.addAll(List.of(
                 "--check", "printf \"\\033[1m$GREY_CLUSTER\\033[0m has batch $GREY_BATCH of $GREY_BATCHES\\n\""));
-        assertThat(shell.grey(words.toArray(String[]::new)))
+        assertThat(shell.grey(args.toArray(String[]::new)))
                 .as(shell.out() + shell.err())
                 .isEqualTo(ExitCodes.OK);
         assertThat(shell.out())
@@ -105,53 +105,53 @@ class LiveCommandsTest {
     }
 
     @Test
-    void aSavedPlanIsCarriedOutOrSaysWhatHasChanged() throws IOException {
+    void savedPlanRunsOrReportsWhatHasChanged() throws IOException {
         String plan = dir.resolve("plan.json").toString();
         assertThat(grey("plan --against live --app shop/gift --image gift:2 --batches 1,rest --out " + plan))
                 .as(shell.err())
                 .isEqualTo(ExitCodes.OK);
         assertThat(shell.grey("plan", "--read", plan)).as(shell.err()).isEqualTo(ExitCodes.OK);
-        refused("run --plan " + plan + " --image gift:3", "leave out the other options of the release");
+        assertRejected("run --plan " + plan + " --image gift:3", "leave out the other options of the release");
         assertThat(grey("run --plan " + plan + " --no-check")).as(shell.err()).isEqualTo(ExitCodes.OK);
         assertThat(shell.out()).endsWith("released\n");
-        refused("run --plan " + plan, "gd9-a: runs gift:2, and gift:before when it was planned");
+        assertRejected("run --plan " + plan, "gd9-a: runs gift:2, and gift:before when it was planned");
         String edited =
                 shell.file("edited.json", Files.readString(Path.of(plan)).replace("gift:2", "gift:3"));
-        refused("run --plan " + edited, "was changed after it was written");
+        assertRejected("run --plan " + edited, "was changed after it was written");
     }
 
     @Test
-    void whoeverDrivesAReleaseThatIsAbortedEndsAsAborted() throws Exception {
-        Running run = begun("stop");
+    void ownerOfAnAbortedReleaseExitsAsAborted() throws Exception {
+        Running run = startRelease("stop");
         assertThat(grey("abort --app shop/stop")).as(shell.err()).isEqualTo(ExitCodes.OK);
-        assertThat(run.end()).as(run::said).isEqualTo(ExitCodes.ABORTED);
+        assertThat(run.end()).as(run::output).isEqualTo(ExitCodes.ABORTED);
     }
 
     @Test
-    void whatIsLeftHalfWayHasNoNumberOfPods() throws Exception {
-        Running run = begun("halt", "--on-abort", "pause");
+    void pausedClusterIsListedWithoutAPodCount() throws Exception {
+        Running run = startRelease("halt", "--on-abort", "pause");
         assertThat(grey("abort --app shop/halt")).as(shell.err()).isEqualTo(ExitCodes.OK);
-        assertThat(run.end()).as(run::said).isEqualTo(ExitCodes.ABORTED);
-        assertThat(run.said()).contains("gd9-a: paused: stopped by ", "gd9-b: untouched, 10 pods");
+        assertThat(run.end()).as(run::output).isEqualTo(ExitCodes.ABORTED);
+        assertThat(run.output()).contains("gd9-a: paused: stopped by ", "gd9-b: untouched, 10 pods");
     }
 
     @Test
-    void aFleetMayWantAQuestionThatOnlyBeginAnswers() throws IOException {
+    void fleetConfirmationIsSkippedOnlyByBegin() throws IOException {
         String fleet = shell.file("confirm.yaml", """
                 confirm: true
                 clusters: [{name: gd9-a, context: gd9-a}]
                 """);
         String config = dir.resolve("kubeconfig").toString();
-        List<String> words = new ArrayList<>(List.of("run", "--fleet", fleet, "--kubeconfig", config));
-        words.addAll(List.of("--app", "shop/toys", "--image", "toys:9", "--batches", "rest", "--no-check", "--yes"));
-        assertThat(shell.grey(words.toArray(String[]::new))).isEqualTo(ExitCodes.BAD_INPUT);
+        List<String> args = new ArrayList<>(List.of("run", "--fleet", fleet, "--kubeconfig", config));
+        args.addAll(List.of("--app", "shop/toys", "--image", "toys:9", "--batches", "rest", "--no-check", "--yes"));
+        assertThat(shell.grey(args.toArray(String[]::new))).isEqualTo(ExitCodes.BAD_INPUT);
         assertThat(shell.err()).contains("'confirm: true'", "add --begin");
-        words.add("--begin");
-        assertThat(shell.grey(words.toArray(String[]::new))).as(shell.err()).isEqualTo(ExitCodes.OK);
+        args.add("--begin");
+        assertThat(shell.grey(args.toArray(String[]::new))).as(shell.err()).isEqualTo(ExitCodes.OK);
     }
 
     @Test
-    void aFailingCheckTakesItBackAndTheExitCodeSaysSo() {
+    void failingCheckRollsBackAndExitsWithFailure() {
         assertThat(grey("run --app shop/search --image search:2 --batches 1,rest --check false"))
                 .as(shell.err())
                 .isEqualTo(ExitCodes.FAILED);
@@ -159,21 +159,21 @@ class LiveCommandsTest {
     }
 
     @Test
-    void anotherTerminalGoesOnWithOneBatchAndThenWithAll() throws Exception {
-        Running run = begun("bill");
+    void nextAndPromoteWorkFromAnotherTerminal() throws Exception {
+        Running run = startRelease("bill");
         assertThat(grey("next --app shop/bill")).as(shell.err()).isEqualTo(ExitCodes.OK);
         assertThat(shell.out()).contains("does not wait for the check of batch 1 of 2 in gd9-a", "driven by grey/");
         assertThat(grey("promote --app shop/bill --yes")).as(shell.err()).isEqualTo(ExitCodes.OK);
         assertThat(shell.out()).contains("(gd9-a: batch 2 of 2; gd9-b: batches 1 to 2 of 2)");
         assertThat(run.end()).isEqualTo(ExitCodes.OK);
-        assertThat(run.said()).contains("batch 1 was not checked: ", "asked for the next batch");
+        assertThat(run.output()).contains("batch 1 was not checked: ", "asked for the next batch");
     }
 
     @Test
     void ctrlCLeavesAReleaseThatIsPausedAndResumedAfterwards() throws Exception {
-        Running run = begun("pay");
+        Running run = startRelease("pay");
         assertThat(run.ctrlC()).isEqualTo(ExitCodes.ABORTED);
-        assertThat(run.said())
+        assertThat(run.output())
                 .contains("left as it is")
                 .contains("grey resume --app shop/pay ")
                 .contains("--check 'echo it runs; exec sleep 300'");
@@ -192,8 +192,8 @@ class LiveCommandsTest {
     }
 
     @Test
-    void whatAnotherProcessDrivesIsPausedAndTakenBackThroughTheCluster() throws Exception {
-        Running run = begun("mail");
+    void releaseOwnedByAnotherProcessCanBePausedAndRolledBack() throws Exception {
+        Running run = startRelease("mail");
         assertThat(grey("pause --app shop/mail")).as(shell.err()).isEqualTo(ExitCodes.OK);
         assertThat(shell.out()).contains("is paused").contains("driven by grey/");
         assertThat(grey("status")).isEqualTo(ExitCodes.OPEN);
@@ -203,7 +203,7 @@ class LiveCommandsTest {
                 .contains("driven by grey/");
         assertThat(grey("rollback --app shop/mail")).as(shell.err()).isEqualTo(ExitCodes.OK);
         assertThat(shell.out()).contains("rolls back");
-        assertThat(run.end()).as(run::said).isEqualTo(ExitCodes.FAILED);
+        assertThat(run.end()).as(run::output).isEqualTo(ExitCodes.FAILED);
         assertThat(grey("rollback --app shop/mail")).isEqualTo(ExitCodes.BAD_INPUT);
         assertThat(shell.err())
                 .contains("no release of shop/mail is under way in gd9-a, gd9-b")
@@ -211,9 +211,9 @@ class LiveCommandsTest {
     }
 
     @Test
-    void ofTwoReleasesSideBySideAnOrderNamesItsOwnByItsClusters() throws Exception {
-        Running production = begun("tax", "--clusters", "gd9-a");
-        Running staging = begun("tax", "--clusters", "gd9-b");
+    void commandSelectsOneOfTwoReleasesByItsClusters() throws Exception {
+        Running production = startRelease("tax", "--clusters", "gd9-a");
+        Running staging = startRelease("tax", "--clusters", "gd9-b");
         assertThat(grey("rollback --app shop/tax")).isEqualTo(ExitCodes.BAD_INPUT);
         assertThat(shell.err())
                 .contains("several releases of shop/tax are under way")
@@ -221,7 +221,7 @@ class LiveCommandsTest {
                 .containsPattern("release \\w{5}: --clusters gd9-b\n");
 
         assertThat(grey("rollback --app shop/tax --clusters gd9-b")).isEqualTo(ExitCodes.OK);
-        assertThat(staging.end()).as(staging::said).isEqualTo(ExitCodes.FAILED);
+        assertThat(staging.end()).as(staging::output).isEqualTo(ExitCodes.FAILED);
         assertThat(production.ended()).isFalse();
         assertThat(grey("run --app shop/tax --image tax:3 --batches rest --no-check --clusters gd9-a"))
                 .isEqualTo(ExitCodes.BAD_INPUT);
@@ -237,40 +237,44 @@ class LiveCommandsTest {
 
     @Test
     void statusIsShownAgainWheneverSomethingChanges() throws Exception {
-        Running watch = new Running("no release", words("status --app shop/ads --watch"));
-        Running run = begun("ads");
+        Running watch = new Running("no release", args("status --app shop/ads --watch"));
+        Running run = startRelease("ads");
         watch.until("check of batch 1 of 2");
         assertThat(grey("promote --app shop/ads --yes")).as(shell.err()).isEqualTo(ExitCodes.OK);
-        assertThat(run.end()).as(run::said).isEqualTo(ExitCodes.OK);
+        assertThat(run.end()).as(run::output).isEqualTo(ExitCodes.OK);
         watch.until("gd9-b  no release  10/10 ready  ads:2");
         assertThat(watch.ctrlC()).isEqualTo(ExitCodes.OK);
     }
 
     @Test
-    void whatCannotBeIsOneClearLine() throws IOException {
-        refused("pause", "say which app: --app NAMESPACE/NAME");
-        refused("pause --app shop/nothing", "no cluster has deployment shop/nothing");
-        refused("resume --app cart --no-check", "no cluster has deployment default/cart. Did you mean shop/cart?");
-        refused("history cart", "in namespace default", "Did you mean shop/cart?");
-        refused("run --app shop/nothing --image x:2 --batches rest", "runs deployment/nothing in namespace shop");
-        refused("run --app cart --image cart:2 --batches rest", "in namespace default", "Did you mean shop/cart?");
-        refused("run --app Shop!", "--app: 'Shop!' is not NAMESPACE/NAME");
-        refused("run --app shop/cart --batches 1", "--image is missing");
-        refused("run --app shop/cart --image cart:2 --batches rest --ask", "there is no terminal to ask at");
-        refused(
+    void invalidRequestsGetClearErrors() throws IOException {
+        assertRejected("pause", "say which app: --app NAMESPACE/NAME");
+        assertRejected("pause --app shop/nothing", "no cluster has deployment shop/nothing");
+        assertRejected(
+                "resume --app cart --no-check", "no cluster has deployment default/cart. Did you mean shop/cart?");
+        assertRejected("history cart", "in namespace default", "Did you mean shop/cart?");
+        assertRejected(
+                "run --app shop/nothing --image x:2 --batches rest", "runs deployment/nothing in namespace shop");
+        assertRejected(
+                "run --app cart --image cart:2 --batches rest", "in namespace default", "Did you mean shop/cart?");
+        assertRejected("run --app Shop!", "--app: 'Shop!' is not NAMESPACE/NAME");
+        assertRejected("run --app shop/cart --batches 1", "--image is missing");
+        assertRejected("run --app shop/cart --image cart:2 --batches rest --ask", "there is no terminal to ask at");
+        assertRejected(
                 "run --app shop/cart --image cart:2 --batches rest --check ./not-there.sh",
                 "--check: there is no file './not-there.sh' in ");
-        refused("resume --app shop/cart --check not-there-either", "--check: there is no command 'not-there-either'");
-        refused("run plan.json", "grey run --plan plan.json");
-        refused("versions shop/crat", "no cluster has deployment shop/crat. Did you mean shop/cart?");
-        refused("history shop/cart --app shop/pay", "two apps");
+        assertRejected(
+                "resume --app shop/cart --check not-there-either", "--check: there is no command 'not-there-either'");
+        assertRejected("run plan.json", "grey run --plan plan.json");
+        assertRejected("versions shop/crat", "no cluster has deployment shop/crat. Did you mean shop/cart?");
+        assertRejected("history shop/cart --app shop/pay", "two apps");
         assertThat(grey("versions --app shop/cart")).as(shell.err()).isEqualTo(ExitCodes.OK);
         assertThat(shell.out()).contains("shop/cart").doesNotContain("shop/pay");
         assertThat(grey("versions shop/cart --json")).isEqualTo(ExitCodes.OK);
         assertThat(shell.out()).startsWith("{\"apps\":[{\"namespace\":\"shop\",\"app\":\"cart\"");
-        refused("run no-such-Jenkinsfile", "no-such-Jenkinsfile: no such file");
-        refused("status --app shop/crat", "no cluster has deployment shop/crat. Did you mean shop/cart?");
-        refused("status --app cart --watch", "no cluster has deployment default/cart. Did you mean shop/cart?");
+        assertRejected("run no-such-Jenkinsfile", "no-such-Jenkinsfile: no such file");
+        assertRejected("status --app shop/crat", "no cluster has deployment shop/crat. Did you mean shop/cart?");
+        assertRejected("status --app cart --watch", "no cluster has deployment default/cart. Did you mean shop/cart?");
 
         String config = dir.resolve("kubeconfig").toString();
         assertThat(shell.grey("status", "--context", "gd9-x", "--kubeconfig", config))
@@ -293,8 +297,8 @@ class LiveCommandsTest {
         assertThat(shell.err()).contains("401");
     }
 
-    private void refused(String line, String... words) {
+    private void assertRejected(String line, String... args) {
         assertThat(grey(line)).as(line).isEqualTo(ExitCodes.BAD_INPUT);
-        assertThat(shell.err()).as(line).contains(words).doesNotContain("Exception");
+        assertThat(shell.err()).as(line).contains(args).doesNotContain("Exception");
     }
 }

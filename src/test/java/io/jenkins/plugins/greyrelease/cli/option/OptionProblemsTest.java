@@ -11,30 +11,30 @@ class OptionProblemsTest {
     @TempDir
     Path dir;
 
-    private String complaint(String... args) {
+    private String errorOutput(String... args) {
         Shell shell = new Shell(dir);
         assertThat(shell.grey(args)).isEqualTo(2);
         return shell.err();
     }
 
     @Test
-    void aWrongArgumentIsNamedAsTheOptionThatWasTyped() {
-        assertThat(complaint("run", "--app", "shop/cart", "--image", "cart:2"))
+    void invalidArgumentIsReportedByItsOptionName() {
+        assertThat(errorOutput("run", "--app", "shop/cart", "--image", "cart:2"))
                 .startsWith("grey: --batches is missing; a list of batch sizes is needed");
-        assertThat(complaint(
+        assertThat(errorOutput(
                         "run", "--app", "shop/cart", "--image", "cart:2", "--batches", "rest", "--max-surge", "soak"))
                 .startsWith("grey: --max-surge: 'soak': ");
     }
 
     @Test
     void mentionedParametersAreNamedAsOptions() {
-        assertThat(complaint("run", "--app", "shop/cart", "--batches", "rest"))
+        assertThat(errorOutput("run", "--app", "shop/cart", "--batches", "rest"))
                 .startsWith("grey: --image is missing; give --image, or --manifest if more than the image changes");
     }
 
     @Test
-    void severalStandBelowEachOther() {
-        assertThat(complaint("failover", "--from", "gd9-a")).isEqualToNormalizingNewlines("""
+    void severalProblemsAreListedOnePerLine() {
+        assertThat(errorOutput("failover", "--from", "gd9-a")).isEqualToNormalizingNewlines("""
                         grey: 2 problems
                           --to is missing; a list of texts is needed
                           --namespaces is missing; a list of texts is needed

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ProxyUserTest {
-    private static String asked(String variable, String value, String host, int port, RequestorType who) {
+    private static String credentialsFor(String variable, String value, String host, int port, RequestorType who) {
         PasswordAuthentication found = new ProxyUser(Map.of(variable, value))
                 .requestPasswordAuthenticationInstance(host, null, port, "http", "", "basic", null, who);
         return found == null ? "nobody" : found.getUserName() + " " + new String(found.getPassword());
@@ -27,14 +27,15 @@ class ProxyUserTest {
         "HTTPS_PROXY, http://ann:s3cret@other.corp:3128, nobody",
         "NO_PROXY, http://ann:s3cret@proxy.corp:3128, nobody",
     })
-    void theProxyIsToldWhatTheEnvironmentSaysOfIt(String variable, String value, String who) {
-        assertThat(asked(variable, value, "proxy.corp", 3128, RequestorType.PROXY))
+    void proxyGetsItsCredentialsFromTheEnvironment(String variable, String value, String who) {
+        assertThat(credentialsFor(variable, value, "proxy.corp", 3128, RequestorType.PROXY))
                 .isEqualTo(who);
     }
 
     @Test
-    void serversAreNeverToldThePasswordOfTheProxy() {
-        assertThat(asked("HTTPS_PROXY", "http://ann:s3cret@proxy.corp:3128", "proxy.corp", 3128, RequestorType.SERVER))
+    void serversNeverReceiveTheProxyPassword() {
+        assertThat(credentialsFor(
+                        "HTTPS_PROXY", "http://ann:s3cret@proxy.corp:3128", "proxy.corp", 3128, RequestorType.SERVER))
                 .isEqualTo("nobody");
     }
 }

@@ -24,25 +24,25 @@ class SavedFilesTest {
     private Path folder;
 
     @Test
-    void aByteOrderMarkIsNoPartOfTheFirstStepAndRemarkedUpon() throws IOException {
+    void byteOrderMarkIsStrippedWithAWarning() throws IOException {
         assertThat(rehearsed('\uFEFF' + PIPELINE, StandardCharsets.UTF_8))
                 .contains("café", "Jenkins does not understand its first word");
     }
 
     @Test
-    void utf16IsReadAndRemarkedUpon() throws IOException {
+    void utf16IsReadWithAWarning() throws IOException {
         assertThat(rehearsed(PIPELINE, StandardCharsets.UTF_16))
                 .contains("café", "Jenkins does not understand its first word");
         assertThat(rehearsed(PIPELINE, StandardCharsets.UTF_16LE)).contains("café");
     }
 
     @Test
-    void windowsLineEndsAreNothingToRemarkUpon() throws IOException {
+    void windowsLineEndingsCauseNoWarning() throws IOException {
         assertThat(rehearsed(PIPELINE, StandardCharsets.UTF_8)).contains("café").doesNotContain("note:");
     }
 
     @Test
-    void aFileThatIsTooBigIsRefusedWithTheLimit() throws IOException {
+    void oversizedFileIsRejectedWithTheLimit() throws IOException {
         Path file = folder.resolve("Jenkinsfile");
         try (RandomAccessFile sparse = new RandomAccessFile(file.toFile(), "rw")) {
             sparse.setLength(65L << 20);
@@ -53,8 +53,8 @@ class SavedFilesTest {
 
     private String rehearsed(String text, Charset charset) throws IOException {
         Path file = Files.write(folder.resolve("Jenkinsfile"), text.getBytes(charset));
-        StringWriter said = new StringWriter();
-        PrintWriter out = new PrintWriter(said);
+        StringWriter output = new StringWriter();
+        PrintWriter out = new PrintWriter(output);
         int code = Grey.run(
                 out,
                 out,
@@ -62,7 +62,7 @@ class SavedFilesTest {
                 file.toString(),
                 "--report",
                 folder.resolve("report.html").toString());
-        assertThat(code).as("exit code of %s", said).isZero();
-        return said.toString();
+        assertThat(code).as("exit code of %s", output).isZero();
+        return output.toString();
     }
 }

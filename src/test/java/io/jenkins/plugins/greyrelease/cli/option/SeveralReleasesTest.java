@@ -33,17 +33,17 @@ class SeveralReleasesTest {
     private static List<String> texts(JsonNode all, String... fields) {
         List<String> texts = new ArrayList<>();
         all.forEach(each -> {
-            List<String> words = new ArrayList<>();
+            List<String> values = new ArrayList<>();
             for (String field : fields) {
-                words.add(each.get(field).asText());
+                values.add(each.get(field).asText());
             }
-            texts.add(String.join(" ", words));
+            texts.add(String.join(" ", values));
         });
         return texts;
     }
 
     @Test
-    void somebodysEditComesToEachAppInItsOwnBatch() throws Exception {
+    void editFaultIsAppliedToEachApp() throws Exception {
         String file = shell.file("J", release("cart", "shop", "2", "") + release("web", "shop", "2", ""));
         assertThat(shell.rehearse(file, "--fault", "edit=scale=12", "--json")).isEqualTo(ExitCodes.OK);
         assertThat(texts(shell.json().get("marks"), "kind", "text"))
@@ -55,7 +55,7 @@ class SeveralReleasesTest {
     }
 
     @Test
-    void aSecondReleaseOfAnAppBeginsWithWhatTheFirstLeft() throws Exception {
+    void secondReleaseStartsFromTheResultOfTheFirst() throws Exception {
         String file = shell.file("J", release("cart", "shop", "2", "") + release("cart", "shop", "3", "error 'no'"));
         assertThat(shell.rehearse(file, "--json")).isEqualTo(ExitCodes.FAILED);
         assertThat(texts(shell.json().get("outcomes"), "from", "to", "result"))
@@ -69,15 +69,15 @@ class SeveralReleasesTest {
     }
 
     @Test
-    void eachReleaseIsHeldToItsOwnTerms() throws Exception {
-        String patient = RELEASE.formatted("cart", "shop", "cart", "2", "'50%'", "");
-        String file = shell.file("J", patient + release("cart", "shop", "3", ""));
+    void invariantsUseEachReleasesOwnLimits() throws Exception {
+        String lenientRelease = RELEASE.formatted("cart", "shop", "cart", "2", "'50%'", "");
+        String file = shell.file("J", lenientRelease + release("cart", "shop", "3", ""));
         assertThat(shell.rehearse(file, "--json")).isEqualTo(ExitCodes.OK);
         assertThat(shell.json().get("violations")).isEmpty();
     }
 
     @Test
-    void appsOfOneNameInTwoNamespacesAreToldApart() throws Exception {
+    void appsWithTheSameNameAreDistinguishedByNamespace() throws Exception {
         String file = shell.file("J", release("cart", "shop", "2", "") + release("cart", "test", "2", ""));
         assertThat(shell.rehearse(file, "--json")).isEqualTo(ExitCodes.OK);
         assertThat(texts(shell.json().get("outcomes"), "app", "result"))

@@ -22,7 +22,7 @@ class TypedLinesTest {
     private TypedLines lines;
 
     @BeforeEach
-    void somebodySitsThere() throws IOException {
+    void openInteractiveInput() throws IOException {
         lines = TypedLines.typed(new PipedInputStream(keyboard), () -> {});
     }
 
@@ -45,7 +45,7 @@ class TypedLinesTest {
     }
 
     @Test
-    void whatWasTypedBeforeTheQuestionAnswersNothing() throws Exception {
+    void inputTypedBeforeThePromptIsDiscarded() throws Exception {
         type("y\nyes\ny");
         CompletableFuture<Optional<Boolean>> answer = ask("Go on?");
         assertThat(shown()).isEqualTo("Go on?");
@@ -54,7 +54,7 @@ class TypedLinesTest {
     }
 
     @Test
-    void aLineThatIsNeitherYesNorNoLetsItBeAskedAgain() throws Exception {
+    void invalidAnswerRepeatsThePrompt() throws Exception {
         CompletableFuture<Optional<Boolean>> answer = ask("Go on?");
         for (String line : new String[] {"", "yellow", "not yet", "1", "ja"}) {
             assertThat(shown()).isEqualTo("Go on?");
@@ -68,7 +68,7 @@ class TypedLinesTest {
     }
 
     @Test
-    void aQuestionThatWasTakenBackLeavesTheNextLineToTheNextQuestion() throws Exception {
+    void cancelledPromptLeavesTheNextLineToTheNextPrompt() throws Exception {
         CompletableFuture<Optional<Boolean>> first = ask("Go on in gd9-a?");
         assertThat(shown()).isEqualTo("Go on in gd9-a?");
         first.cancel(false);
@@ -79,7 +79,7 @@ class TypedLinesTest {
     }
 
     @Test
-    void theEndOfTheInputAnswersNobody() throws Exception {
+    void endOfInputLeavesAllPromptsUnanswered() throws Exception {
         CompletableFuture<Optional<Boolean>> first = ask("Go on?");
         CompletableFuture<Optional<Boolean>> second = ask("And on?");
         keyboard.close();
@@ -88,7 +88,7 @@ class TypedLinesTest {
     }
 
     @Test
-    void aScriptHandsInALineForEachQuestion() throws Exception {
+    void pipedInputSuppliesOneLinePerPrompt() throws Exception {
         lines = TypedLines.of(new ByteArrayInputStream("y\nn\n".getBytes(StandardCharsets.UTF_8)));
         assertThat(end(ask("Go on?"))).contains(true);
         assertThat(end(ask("And on?"))).contains(false);

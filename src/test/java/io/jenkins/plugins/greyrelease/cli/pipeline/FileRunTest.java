@@ -52,7 +52,7 @@ class FileRunTest {
         shell = new Shell(dir);
     }
 
-    private String[] words(String jenkinsfile, String more) throws IOException {
+    private String[] args(String jenkinsfile, String more) throws IOException {
         String file = shell.file("Jenkinsfile", jenkinsfile);
         List<String> words = new ArrayList<>(List.of("run", file, "--context", "gd9-a", "--kubeconfig"));
         words.add(config.resolve("kubeconfig").toString());
@@ -62,7 +62,7 @@ class FileRunTest {
     }
 
     private int run(String jenkinsfile, String more) throws IOException {
-        return shell.grey(words(jenkinsfile, more));
+        return shell.grey(args(jenkinsfile, more));
     }
 
     private static String real() throws IOException {
@@ -81,7 +81,7 @@ class FileRunTest {
     }
 
     @Test
-    void aPipelineBuildsAsksReleasesAndChecksForReal() throws IOException {
+    void pipelineBuildsPromptsReleasesAndChecks() throws IOException {
         assertThat(run(real(), "--param TAG=2.0 --yes --skip junit"))
                 .as(() -> shell.out() + shell.err())
                 .isEqualTo(ExitCodes.OK);
@@ -100,7 +100,7 @@ class FileRunTest {
     }
 
     @Test
-    void aDeclarativePipelineHasTheProgramsAndTheCommitOfThisMachine() throws IOException {
+    void declarativePipelineUsesLocalToolsAndCommit() throws IOException {
         Files.createDirectories(dir.resolve(".git"));
         Files.writeString(dir.resolve(".git/HEAD"), "0123456789abcdef0123456789abcdef01234567\n");
         Files.writeString(dir.resolve(".git/config"), "[remote \"origin\"]\n  url = https://git.test/shop.git\n");
@@ -131,7 +131,7 @@ class FileRunTest {
     }
 
     @Test
-    void aBlockThatNothingWouldRunIsRefusedBeforeAnythingRuns() throws IOException {
+    void unusedBlockIsRejectedBeforeAnythingRuns() throws IOException {
         assertThat(run(inNode("sh 'echo first'\nrackSpread(namespace: 'shop') { sh 'true' }"), ""))
                 .isEqualTo(ExitCodes.BAD_INPUT);
         assertThat(shell.err()).contains("rackSpread: with these arguments its block is of no use");
@@ -139,7 +139,7 @@ class FileRunTest {
     }
 
     @Test
-    void aCommandThatFailsInTheBlockTakesTheReleaseBack() throws IOException {
+    void failingCommandInTheBlockRollsTheReleaseBack() throws IOException {
         assertThat(run(inNode(release("search", "sh 'echo no good; exit 7'")), ""))
                 .as(() -> shell.out() + shell.err())
                 .isEqualTo(ExitCodes.FAILED);
@@ -153,7 +153,7 @@ class FileRunTest {
     }
 
     @Test
-    void aPipelineThatCatchesTheFailureOfItsReleaseDoesNotHideItFromTheExitCode() throws IOException {
+    void caughtReleaseFailureStillFailsTheExitCode() throws IOException {
         String release = release("search", "sh 'exit 7'");
         assertThat(run("catchError(buildResult: 'SUCCESS') {\n" + inNode(release) + "}", ""))
                 .as(() -> shell.out() + shell.err())
@@ -166,16 +166,16 @@ class FileRunTest {
     void ctrlCLeavesTheReleaseAndRunsNothingMoreOfThePipeline() throws Exception {
         String file = "try {\n" + inNode(release("pay", "sh 'echo it runs; exec sleep 300'"))
                 + "} finally { node { sh 'touch after' } }";
-        Said said = new Said("| it runs");
-        PrintWriter out = new PrintWriter(said, true);
-        String[] words = words(file, "");
+        Said output = new Said("| it runs");
+        PrintWriter out = new PrintWriter(output, true);
+        String[] words = args(file, "");
         CompletableFuture<Integer> code = new CompletableFuture<>();
         Thread thread = new Thread(() -> code.complete(Grey.run(out, out, words)));
         thread.start();
-        said.awaited.get(LastResort.MINUTES, TimeUnit.MINUTES);
+        output.awaited.get(LastResort.MINUTES, TimeUnit.MINUTES);
         thread.interrupt();
         assertThat(code.get(LastResort.MINUTES, TimeUnit.MINUTES)).isEqualTo(ExitCodes.ABORTED);
-        assertThat(said.toString())
+        assertThat(output.toString())
                 .contains("the release of shop/pay is left as it is")
                 .contains("grey resume --app shop/pay --context gd9-a --kubeconfig ");
         assertThat(dir.resolve("after")).doesNotExist();
@@ -189,21 +189,21 @@ class FileRunTest {
 
     /** Nodes must not stay cordoned, because it may be days before anyone reruns the interrupted command. */
     @Test
-    void ctrlCLetsTheNodesOfAMaintenanceTakePodsAgain() throws Exception {
+    void ctrlCUncordonsTheNodesOfAMaintenance() throws Exception {
         String file = "try {\n"
                 + inNode("nodeMaintenance(cluster: 'gd9-a', nodes: ['gd9-a-node-1']) { sh 'echo it works; exec sleep"
                         + " 300' }")
                 + "} finally { node { sh 'touch after' } }";
-        Said said = new Said("| it works");
-        PrintWriter out = new PrintWriter(said, true);
-        String[] words = words(file, "");
+        Said output = new Said("| it works");
+        PrintWriter out = new PrintWriter(output, true);
+        String[] words = args(file, "");
         CompletableFuture<Integer> code = new CompletableFuture<>();
         Thread thread = new Thread(() -> code.complete(Grey.run(out, out, words)));
         thread.start();
-        said.awaited.get(LastResort.MINUTES, TimeUnit.MINUTES);
+        output.awaited.get(LastResort.MINUTES, TimeUnit.MINUTES);
         thread.interrupt();
         assertThat(code.get(LastResort.MINUTES, TimeUnit.MINUTES)).isEqualTo(ExitCodes.ABORTED);
-        assertThat(said.toString()).contains("grey: nodeMaintenance: stopped by", "[gd9-a-node-1] take pods again");
+        assertThat(output.toString()).contains("grey: nodeMaintenance: stopped by", "[gd9-a-node-1] take pods again");
         assertThat(dir.resolve("after")).doesNotExist();
         // A node that had stayed cordoned would be skipped.
         assertThat(run(
@@ -217,7 +217,7 @@ class FileRunTest {
 
     /** The timeout must expire after the command has started, however long that takes on a busy machine. */
     @Test
-    void aTimeoutKillsTheCommandAndWhatItStarted() throws IOException {
+    void timeoutKillsTheCommandAndItsChildren() throws IOException {
         String child = "(trap 'touch told; exit' TERM; touch begun; sleep 300 & wait) &";
         for (int seconds = 1; !Files.exists(dir.resolve("begun")); seconds *= 4) {
             String file = inNode(
@@ -231,57 +231,58 @@ class FileRunTest {
     }
 
     @Test
-    void whatCannotBeDoneIsRefusedBeforeAnythingRuns() throws IOException {
-        refused(
+    void unsupportedOrInvalidStepsAreRejectedBeforeAnythingRuns() throws IOException {
+        assertRejected(
                 inNode("sh 'touch ran'", "if (false) { junit 'x' }"),
                 "",
                 "Jenkinsfile:3:14: junit: only a Jenkins can");
-        refused(
+        assertRejected(
                 inNode("withCredentials([string(credentialsId: 'a', variable: 'A')]) { sh 'touch ran' }"),
                 "",
                 "--skip");
-        refused(
+        assertRejected(
                 "pipeline { agent any\n"
                         + "environment { A = credentials('a') }\n"
                         + "stages { stage('x') { steps { echo 'x' } } } }",
                 "",
                 "credentials: only a Jenkins has credentials");
-        refused(
+        assertRejected(
                 "pipeline { agent { docker { image 'x' } }\nstages { stage('x') { steps { sh 'touch ran' } } } }",
                 "",
                 "agent container: only a Jenkins");
-        refused(inNode("sh 'touch ran'", "docker.image('x').inside { }"), "", "only a Jenkins");
-        refused(inNode("checkout scm", "sh 'touch ran'"), "", "checkout: only a Jenkins");
-        refused(inNode("sh 'touch ran'", "deleteDir()"), "", "deleteDir: only a Jenkins");
-        refused(inNode("sh 'touch ran'", "stuff 'x'"), "", "no step 'stuff': if a plugin of Jenkins has it");
-        refused(inNode("sh 'touch ran'", "kubernetesDeploy configs: 'x'"), "", "kubernetesDeploy: only a Jenkins");
-        refused("podTemplate { " + inNode("sh 'touch ran'") + " }", "", "podTemplate: only a Jenkins");
-        refused(inNode("sh 'touch ran'", "canaryBatch(ap: 'cart') { }"), "", "no parameter 'ap'");
-        refused(inNode("sh 'touch ran'", release("cart", "").replace("'rest'", "'half'")), "", "batches");
-        refused(inNode("sh 'touch ran'", "buildImage aap: 'cart'"), "", "no parameter 'aap'");
-        refused(inNode("sh 'touch ran'", "input 'Go on?'"), "", "input: there is no terminal to ask at");
-        refused(inNode("sh 'touch ran'", "manualApproval message: 'Go on?'"), "", "no terminal to ask at");
-        refused(inNode("sh 'touch ran'", "manualApproval message: 'x', quorum: 2"), "--yes", "as many people");
+        assertRejected(inNode("sh 'touch ran'", "docker.image('x').inside { }"), "", "only a Jenkins");
+        assertRejected(inNode("checkout scm", "sh 'touch ran'"), "", "checkout: only a Jenkins");
+        assertRejected(inNode("sh 'touch ran'", "deleteDir()"), "", "deleteDir: only a Jenkins");
+        assertRejected(inNode("sh 'touch ran'", "stuff 'x'"), "", "no step 'stuff': if a plugin of Jenkins has it");
+        assertRejected(
+                inNode("sh 'touch ran'", "kubernetesDeploy configs: 'x'"), "", "kubernetesDeploy: only a Jenkins");
+        assertRejected("podTemplate { " + inNode("sh 'touch ran'") + " }", "", "podTemplate: only a Jenkins");
+        assertRejected(inNode("sh 'touch ran'", "canaryBatch(ap: 'cart') { }"), "", "no parameter 'ap'");
+        assertRejected(inNode("sh 'touch ran'", release("cart", "").replace("'rest'", "'half'")), "", "batches");
+        assertRejected(inNode("sh 'touch ran'", "buildImage aap: 'cart'"), "", "no parameter 'aap'");
+        assertRejected(inNode("sh 'touch ran'", "input 'Go on?'"), "", "input: there is no terminal to ask at");
+        assertRejected(inNode("sh 'touch ran'", "manualApproval message: 'Go on?'"), "", "no terminal to ask at");
+        assertRejected(inNode("sh 'touch ran'", "manualApproval message: 'x', quorum: 2"), "--yes", "as many people");
         String vote = "manualApproval message: 'x', quorum: 2";
-        refused(inNode("sh 'touch ran'") + release("cart", vote), "--yes", "as many people");
-        refused(inNode("sh \"touch ran-${env.BUILD_NUMBER}\""), "", "--env BUILD_NUMBER=");
-        refused(inNode("sh \"touch ran-${currentBuild.number}\""), "", "write env.BUILD_NUMBER instead");
-        refused(inNode("sh 'touch ran'"), "--skip sh,canaryBatch", "'canaryBatch': is not left out");
-        refused(
+        assertRejected(inNode("sh 'touch ran'") + release("cart", vote), "--yes", "as many people");
+        assertRejected(inNode("sh \"touch ran-${env.BUILD_NUMBER}\""), "", "--env BUILD_NUMBER=");
+        assertRejected(inNode("sh \"touch ran-${currentBuild.number}\""), "", "write env.BUILD_NUMBER instead");
+        assertRejected(inNode("sh 'touch ran'"), "--skip sh,canaryBatch", "'canaryBatch': is not left out");
+        assertRejected(
                 inNode("sh 'touch ran'"),
                 "--app shop/cart --check true",
                 "--app, --check: does not go with a Jenkinsfile");
-        refused(inNode("sh 'touch ran'", release("nothing", "")), "--directory /none", "/none: is no directory");
+        assertRejected(inNode("sh 'touch ran'", release("nothing", "")), "--directory /none", "/none: is no directory");
     }
 
-    private void refused(String file, String more, String words) throws IOException {
+    private void assertRejected(String file, String more, String words) throws IOException {
         assertThat(run(file, more)).as(() -> file + shell.out() + shell.err()).isEqualTo(ExitCodes.BAD_INPUT);
         assertThat(shell.err()).as(file).contains(words).doesNotContain("Exception");
         assertThat(dir.resolve("ran")).doesNotExist();
     }
 
     @Test
-    void aReleaseThatIsRefusedChangedNothingAndTheExitCodeSaysSo() throws IOException {
+    void rejectedReleaseExitsWithBadInput() throws IOException {
         assertThat(run(inNode(release("nothing", "")), "")).isEqualTo(ExitCodes.BAD_INPUT);
         assertThat(shell.err()).contains("nothing was changed in any cluster").contains("deployment/nothing");
     }

@@ -57,7 +57,7 @@ class OperatorsInRehearsalsTest {
     }
 
     @Test
-    void aPauseThatLastsIsResumed() {
+    void timedPauseIsResumed() {
         Trace trace = rehearse(RELEASE, WhenPaused.STOP, "operator=pause@batch:2+30m");
         assertThat(trace.result()).isEqualTo("SUCCESS");
         assertThat(marks(trace))
@@ -77,7 +77,7 @@ class OperatorsInRehearsalsTest {
     }
 
     @Test
-    void aCheckThatRunsIsInterruptedWhenSomebodyRollsBack() {
+    void rollbackInterruptsARunningCheck() {
         String longCheck = RELEASE.replace("sleep 60", "sleep 36000");
         Trace trace = rehearse(longCheck, WhenPaused.STOP, "operator=rollback@10m");
         assertThat(trace.result()).isEqualTo("FAILURE");
@@ -86,17 +86,17 @@ class OperatorsInRehearsalsTest {
     }
 
     @Test
-    void aReleaseThatStandsStillIsLeftOpenUnlessSomebodyComes() {
+    void pausedReleaseStaysOpenUnlessResumedOrRolledBack() {
         assertThat(rehearse(FAILS_ONCE, WhenPaused.STOP).outcomes())
                 .anyMatch(each -> each.result().open());
         assertThat(rehearse(FAILS_ONCE, WhenPaused.RESUME).result()).isEqualTo("SUCCESS");
-        Trace back = rehearse(FAILS_ONCE, WhenPaused.ROLLBACK);
-        assertThat(back.result()).isEqualTo("FAILURE");
-        assertThat(back.outcomes()).noneMatch(each -> each.result().open());
+        Trace rolledBack = rehearse(FAILS_ONCE, WhenPaused.ROLLBACK);
+        assertThat(rolledBack.result()).isEqualTo("FAILURE");
+        assertThat(rolledBack.outcomes()).noneMatch(each -> each.result().open());
     }
 
     @Test
-    void aPersonAtTheTerminalIsAsked() {
+    void pausedReleasePromptsAtTheTerminal() {
         StringWriter out = new StringWriter();
         TerminalInputGate person = new TerminalInputGate(
                 new ByteArrayInputStream("r\n".getBytes(StandardCharsets.UTF_8)), new PrintWriter(out), "alice");

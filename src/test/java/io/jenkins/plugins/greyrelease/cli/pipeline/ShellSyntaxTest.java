@@ -24,7 +24,7 @@ class ShellSyntaxTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"echo \"open", "if true; then echo x", "#!/bin/bash\nfor i in 1 2; echo $i; done", "cat <a b>"})
-    void refusesWhatNoShellCanRead(String script) {
+    void rejectsScriptsWithSyntaxErrors(String script) {
         StepAnswer answer = shells.find("sh", script);
         assertThat(answer.exitCode()).isEqualTo(2);
         assertThat(answer.output()).startsWith("bash: line ");
@@ -57,7 +57,7 @@ class ShellSyntaxTest {
                 "echo it \\' is # no comment ${X} 'in ${quotes.are}'\nls \"${env.DIR}\" || true",
                 "#!/bin/bash\necho ${env.DIR}"
             })
-    void failsAtWhatGroovyWouldHaveReplacedInDoubleQuotes(String script) {
+    void failsOnUnexpandedGroovyVariables(String script) {
         StepAnswer answer = shells.find("sh", script);
         assertThat(answer.exitCode()).isPositive();
         assertThat(answer.output()).endsWith("}: bad substitution");
@@ -79,7 +79,7 @@ class ShellSyntaxTest {
         `[ -f a ] && exit 0\nexit 1`             | 0
         `if [ -f a ]; then\n exit 2\nfi\nexit 1` | 1
         """)
-    void endsWhereTheScriptSaysSo(String script, int status) {
+    void unconditionalExitDeterminesTheExitCode(String script, int status) {
         assertThat(shells.find("sh", script.translateEscapes()).exitCode()).isEqualTo(status);
     }
 
@@ -99,12 +99,12 @@ class ShellSyntaxTest {
                 "cat <<'E'\n${params.TAG}\nE",
                 "exit 0\necho ${params.TAG}"
             })
-    void saysNothingWhereTheShellMayNotGetThere(String script) {
+    void ignoresBadSubstitutionsThatMayNotBeReached(String script) {
         assertThat(shells.find("sh", script).exitCode()).isZero();
     }
 
     @Test
-    void saysWhereTheAgentsShellMustBeBash() {
+    void bashOnlySyntaxIsAssumedToSucceed() {
         StepAnswer answer = shells.find("sh", "a=(1 2)");
         assertThat(answer.assumed()).isTrue();
         assertThat(answer.exitCode()).isZero();
@@ -113,7 +113,7 @@ class ShellSyntaxTest {
     }
 
     @Test
-    void givesWayToAnswersOfTheUser() {
+    void userAnswersTakePrecedence() {
         StepAnswer own = new StepAnswer(0, "fine", Duration.ZERO, null, "rehearsal.yaml", false);
         assertThat(shells.after((step, text) -> own).find("sh", "echo \"open")).isEqualTo(own);
     }

@@ -14,7 +14,7 @@ class TerminalPeopleTest {
     private static final Account BOB = new Account("bob", "bob@corp.example", "Alice");
 
     @Test
-    void ofATicketsPeopleThoseCountWhomTheApproversNameByWhatTheyLogInWith() {
+    void ticketUsersAreMatchedByTheirAuthenticatedIdentity() {
         assertThat(new TerminalPeople(List.of("bob"), false).known(BOB)).contains("bob");
         assertThat(new TerminalPeople(List.of("bob@corp.example"), false).known(BOB))
                 .as("where people have names they may set their own address")
@@ -31,7 +31,7 @@ class TerminalPeopleTest {
     }
 
     @Test
-    void whoRunsItIsNoApproverForThatUnlessYesSaysSo() {
+    void unlistedLocalUserIsAnApproverOnlyWithYes() {
         List<String> approvers = List.of("bob");
         assertThat(new TerminalPeople(approvers, false).isOneOf("dave", approvers))
                 .isFalse();
@@ -44,7 +44,7 @@ class TerminalPeopleTest {
     }
 
     @Test
-    void approversWhoAreNotHereCanAnswerInATicketButNotSeveralOfThem() {
+    void remoteApproverNeedsATicketAndQuorumMustBeOne() {
         ApprovalLimits limits = new ApprovalLimits("dave", false);
         limits.check(ManualApprovalArgs.from(Map.of("message", "go?", "approvers", "bob", "issue", "CHG-1")));
         assertThatThrownBy(() -> limits.check(ManualApprovalArgs.from(Map.of("message", "go?", "approvers", "bob"))))

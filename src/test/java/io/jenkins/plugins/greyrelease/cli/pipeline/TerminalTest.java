@@ -19,19 +19,19 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class TerminalTest {
-    private final List<String> said = new CopyOnWriteArrayList<>();
-    private final ShutdownState leaving = new ShutdownState(Duration.ZERO);
+    private final List<String> output = new CopyOnWriteArrayList<>();
+    private final ShutdownState shutdown = new ShutdownState(Duration.ZERO);
 
     private Terminal typed(String lines) {
         return new Terminal(
                 new ByteArrayInputStream(lines.getBytes(StandardCharsets.UTF_8)),
-                said::add,
+                output::add,
                 "ann",
                 Runnable::run,
-                leaving);
+                shutdown);
     }
 
-    private static Decision asked(Terminal terminal, String message, String of) throws Exception {
+    private static Decision prompt(Terminal terminal, String message, String of) throws Exception {
         CompletableFuture<Decision> answer = new CompletableFuture<>();
         terminal.ask(
                 new Question("1", message, of, Map.of("TAG", "2"), new Position("Jenkinsfile", 1, 1)),
@@ -40,22 +40,22 @@ class TerminalTest {
     }
 
     @Test
-    void eachQuestionTakesTheNextLineInTheNameOfWhoeverSitsThere() throws Exception {
+    void eachPromptReadsTheNextLineAsTheLocalUser() throws Exception {
         Terminal terminal = typed("yes\nno\n");
-        assertThat(asked(terminal, "Go?", "ops")).isEqualTo(Decision.yes("ann", Map.of("TAG", "2")));
-        assertThat(asked(terminal, "And on?", "")).isEqualTo(Decision.no("ann"));
-        assertThat(said).containsExactly("Go? (asked of ops) [y/n]", "And on? [y/n]");
+        assertThat(prompt(terminal, "Go?", "ops")).isEqualTo(Decision.yes("ann", Map.of("TAG", "2")));
+        assertThat(prompt(terminal, "And on?", "")).isEqualTo(Decision.no("ann"));
+        assertThat(output).containsExactly("Go? (asked of ops) [y/n]", "And on? [y/n]");
     }
 
     @Test
-    void noMoreInputIsANo() throws Exception {
-        assertThat(asked(typed(""), "Go?", "").proceed()).isFalse();
-        assertThat(said).contains("(no more input: no)");
+    void endOfInputCountsAsNo() throws Exception {
+        assertThat(prompt(typed(""), "Go?", "").proceed()).isFalse();
+        assertThat(output).contains("(no more input: no)");
     }
 
     @Test
     void aTerminalThatWasClosedGivesNoAnswerAtAll() throws Exception {
-        leaving.now();
+        shutdown.start();
         CompletableFuture<Thread> reader = new CompletableFuture<>();
         InputStream closed = new InputStream() {
             @Override
@@ -65,11 +65,11 @@ class TerminalTest {
             }
         };
         CompletableFuture<Decision> answer = new CompletableFuture<>();
-        new Terminal(closed, said::add, "ann", Runnable::run, leaving)
+        new Terminal(closed, output::add, "ann", Runnable::run, shutdown)
                 .ask(new Question("1", "Go?", "", Map.of(), new Position("Jenkinsfile", 1, 1)), answer::complete);
 
         reader.get(LastResort.MINUTES, TimeUnit.MINUTES).join();
         assertThat(answer).isNotDone();
-        assertThat(said).containsExactly("Go? [y/n]");
+        assertThat(output).containsExactly("Go? [y/n]");
     }
 }

@@ -51,7 +51,7 @@ class BudgetReviewTest {
     }
 
     /** Adds the status that the cluster would compute for this many healthy pods. */
-    private static PodDisruptionBudget counted(PodDisruptionBudget budget, int expected, int healthy) {
+    private static PodDisruptionBudget withStatus(PodDisruptionBudget budget, int expected, int healthy) {
         int needed = new Budget(budget).terms().needed(expected);
         return new PodDisruptionBudgetBuilder(budget)
                 .withNewStatus()
@@ -66,10 +66,10 @@ class BudgetReviewTest {
 
     private void cart(int replicas, BudgetTerms terms) {
         deployments.add(deployment("cart", replicas));
-        budgets.add(counted(budget("cart", "cart", terms), replicas, replicas));
+        budgets.add(withStatus(budget("cart", "cart", terms), replicas, replicas));
     }
 
-    private static PodDisruptionBudget ours(PodDisruptionBudget budget) {
+    private static PodDisruptionBudget managed(PodDisruptionBudget budget) {
         return new PodDisruptionBudgetBuilder(budget)
                 .editMetadata()
                 .addToLabels(Budget.MANAGED_BY, Budget.OURS)
@@ -78,7 +78,7 @@ class BudgetReviewTest {
     }
 
     @Test
-    void aBudgetHasToLetPodsGoAtTheAutoscalersMinimumToo() {
+    void budgetMustAllowEvictionsAtTheAutoscalersMinimum() {
         cart(10, minAvailable("2"));
         assertThat(review().findings()).isEmpty();
         minimums.put("cart", 2);
@@ -89,14 +89,14 @@ class BudgetReviewTest {
     }
 
     @Test
-    void anAutoscalerThatLetsAllPodsGoHasOneBeforeThat() {
+    void autoscalerMinimumOfZeroCountsAsOne() {
         cart(10, minAvailable("1"));
         minimums.put("cart", 0);
         assertThat(only().problem()).contains("needs 1 of 1 pods at the autoscaler's minimum");
     }
 
     @Test
-    void aBudgetThatLetsSomeGoIsFine() {
+    void budgetThatAllowsEvictionsHasNoFindings() {
         cart(4, maxUnavailable("25%"));
 
         assertThat(review().findings()).isEmpty();
@@ -143,7 +143,7 @@ class BudgetReviewTest {
     void onePodWithAMinimumOfOneBlocksAndHalfOfOneDoesNot() {
         cart(1, minAvailable("1"));
         deployments.add(deployment("web", 1));
-        budgets.add(counted(budget("web", "web", HALF), 1, 1));
+        budgets.add(withStatus(budget("web", "web", HALF), 1, 1));
 
         assertThat(only().flaw()).isEqualTo(Flaw.BLOCKING);
         assertThat(only().advice()).contains("at least 2 pods");
@@ -158,7 +158,7 @@ class BudgetReviewTest {
     }
 
     @Test
-    void anAppOfNoPodsBlocksNothing() {
+    void appWithZeroReplicasBlocksNothing() {
         cart(0, maxUnavailable("0"));
 
         assertThat(review().findings()).isEmpty();
@@ -167,7 +167,7 @@ class BudgetReviewTest {
     @Test
     void twoBudgetsOnAPodAreNamedTogether() {
         cart(3, HALF);
-        budgets.add(counted(budget("also", "cart", HALF), 3, 3));
+        budgets.add(withStatus(budget("also", "cart", HALF), 3, 3));
 
         assertThat(only().flaw()).isEqualTo(Flaw.BLOCKING);
         assertThat(only().budgets()).containsExactly("also", "cart");
@@ -176,9 +176,9 @@ class BudgetReviewTest {
     }
 
     @Test
-    void oursGoesWhereSomebodyElsesCoversTheSamePods() {
+    void managedBudgetIsRemovedIfAnotherCoversTheSamePods() {
         cart(3, HALF);
-        budgets.add(ours(budget("grey-release-cart", "cart", HALF)));
+        budgets.add(managed(budget("grey-release-cart", "cart", HALF)));
 
         assertThat(review().repairs())
                 .singleElement()
@@ -188,9 +188,9 @@ class BudgetReviewTest {
     }
 
     @Test
-    void oursIsKeptAsItIsAskedFor() {
+    void managedBudgetIsUpdatedToTheRequestedTerms() {
         deployments.add(deployment("cart", 3));
-        budgets.add(ours(budget("grey-release-cart", "cart", maxUnavailable("0"))));
+        budgets.add(managed(budget("grey-release-cart", "cart", maxUnavailable("0"))));
 
         assertThat(review().repairs()).singleElement().isInstanceOfSatisfying(BudgetRepair.Change.class, change -> {
             assertThat(new Budget(change.budget()).terms()).isEqualTo(HALF);
@@ -201,7 +201,7 @@ class BudgetReviewTest {
     }
 
     @Test
-    void whatIsAsItIsAskedForIsNotWrittenAgain() {
+    void upToDateBudgetIsNotRewritten() {
         deployments.add(deployment("cart", 4));
         PodDisruptionBudget made = ((BudgetRepair.Create) review().repairs().get(0)).budget();
         budgets.add(made);
@@ -210,15 +210,15 @@ class BudgetReviewTest {
     }
 
     @Test
-    void oursWithoutItsDeploymentIsRemoved() {
-        budgets.add(ours(budget("grey-release-gone", "gone", HALF)));
+    void managedBudgetWithoutItsDeploymentIsRemoved() {
+        budgets.add(managed(budget("grey-release-gone", "gone", HALF)));
 
         assertThat(review().repairs()).singleElement().isInstanceOf(BudgetRepair.Remove.class);
         assertThat(review(Optional.of("cart")).repairs()).isEmpty();
     }
 
     @Test
-    void aNameThatSomebodyElseHasIsLeftAlone() {
+    void unmanagedBudgetWithTheSameNameIsLeftAlone() {
         deployments.add(deployment("cart", 4));
         budgets.add(budget("grey-release-cart", "other", HALF));
 
@@ -240,7 +240,7 @@ class BudgetReviewTest {
 
         budgets.clear();
         deployments.add(deployment("web", 4));
-        budgets.add(counted(budget("all", new LabelSelector(), HALF), 8, 8));
+        budgets.add(withStatus(budget("all", new LabelSelector(), HALF), 8, 8));
 
         assertThat(only().flaw()).isEqualTo(Flaw.DOUBTFUL);
         assertThat(only().apps()).containsExactly("deployment/cart", "deployment/web");
@@ -257,7 +257,7 @@ class BudgetReviewTest {
                 .withName("cart-r1")
                 .endMetadata()
                 .build());
-        budgets.add(counted(budget("cart", "cart", minAvailable("3")), 4, 4));
+        budgets.add(withStatus(budget("cart", "cart", minAvailable("3")), 4, 4));
 
         assertThat(review().apps()).isEqualTo(1);
         assertThat(review().findings()).isEmpty();
@@ -273,9 +273,9 @@ class BudgetReviewTest {
     }
 
     @Test
-    void podsThatTheBudgetDoesNotReachAreReported() {
+    void uncoveredPodsAreReported() {
         deployments.add(deployment("cart", 2));
-        budgets.add(counted(budget("blue", Selector.of(Map.of("app", "cart", "slot", "blue")), HALF), 2, 2));
+        budgets.add(withStatus(budget("blue", Selector.of(Map.of("app", "cart", "slot", "blue")), HALF), 2, 2));
         pods.add(pod("cart-1", Map.of("app", "cart", "slot", "blue")));
         pods.add(pod("cart-2", app("cart")));
 
@@ -301,20 +301,20 @@ class BudgetReviewTest {
     }
 
     @Test
-    void aBudgetThatIsNotCountedOrLetsNoneGoRightNowIsDoubtful() {
+    void budgetWithoutStatusOrAllowedDisruptionsIsDoubtful() {
         deployments.add(deployment("cart", 4));
         budgets.add(budget("cart", "cart", HALF));
         assertThat(only().problem()).contains("has not been counted");
 
         budgets.clear();
-        budgets.add(counted(budget("cart", "cart", HALF), 4, 1));
+        budgets.add(withStatus(budget("cart", "cart", HALF), 4, 1));
         assertThat(only().flaw()).isEqualTo(Flaw.DOUBTFUL);
         assertThat(only().problem()).contains("needs 2 healthy pods and has 1 of 4");
         assertThat(only().advice()).contains("AlwaysAllow");
     }
 
     @Test
-    void aBudgetThatCannotBeCountedBlocks() {
+    void budgetWithSyncFailedIsBlocking() {
         deployments.add(deployment("cart", 4));
         budgets.add(new PodDisruptionBudgetBuilder(budget("cart", "cart", HALF))
                 .withNewStatus()
@@ -332,7 +332,7 @@ class BudgetReviewTest {
     }
 
     @Test
-    void podsWithoutAControllerSpoilAShare() {
+    void unmanagedPodsUnderAPercentageBudgetAreReported() {
         cart(4, HALF);
         pods.add(pod("cart-1", app("cart")));
         pods.add(Given.bare("by-hand", app("cart")));
@@ -341,7 +341,7 @@ class BudgetReviewTest {
     }
 
     @Test
-    void oneAppAloneIsLookedAtIfItIsNamed() {
+    void onlyTheNamedAppIsReviewed() {
         deployments.add(deployment("cart", 4));
         deployments.add(deployment("web", 4));
         budgets.add(budget("nobody", "nobody", HALF));

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class BudgetTermsTest {
 
     @Test
-    void percentagesRoundUpOnBothSides() {
+    void percentagesRoundUpForBothFields() {
         assertThat(maxUnavailable("50%").needed(5)).isEqualTo(2);
         assertThat(maxUnavailable("50%").slack(5)).isEqualTo(3);
         assertThat(minAvailable("50%").needed(5)).isEqualTo(3);
@@ -20,24 +20,24 @@ class BudgetTermsTest {
     }
 
     @Test
-    void halfOfOnePodLetsItGoOnlyIfItIsWhatMayBeMissing() {
+    void halfOfOnePodAllowsEvictionOnlyAsMaxUnavailable() {
         assertThat(maxUnavailable("50%").slack(1)).isEqualTo(1);
         assertThat(minAvailable("50%").slack(1)).isZero();
     }
 
     @Test
-    void aMinimumAboveTheNumberOfPodsCanNeverBeKept() {
+    void minimumAboveThePodCountCanNeverBeMet() {
         assertThat(minAvailable("3").needed(2)).isEqualTo(3);
         assertThat(minAvailable("3").slack(2)).isZero();
     }
 
     @Test
-    void withoutTermsNoPodMayGo() {
+    void budgetWithoutTermsAllowsNoEviction() {
         assertThat(new BudgetTerms(BudgetTerms.Measure.NONE, "").slack(4)).isZero();
     }
 
     @Property
-    void whatIsNeededAndWhatMayGoIsAllThereIs(
+    void neededPlusEvictablePodsEqualTheTotal(
             @ForAll @IntRange(max = 1000) int pods, @ForAll @IntRange(max = 100) int percent) {
         BudgetTerms max = maxUnavailable(percent + "%");
         BudgetTerms min = minAvailable(percent + "%");

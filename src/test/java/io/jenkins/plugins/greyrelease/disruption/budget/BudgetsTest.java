@@ -25,16 +25,16 @@ class BudgetsTest {
     }
 
     @Test
-    void findsTheBudgetsOverAPod() {
+    void findsTheBudgetsThatCoverAPod() {
         LabelSelector shops = new LabelSelectorBuilder()
                 .addToMatchExpressions(new LabelSelectorRequirement("app", "In", List.of("cart", "web")))
                 .build();
         Budgets budgets = Budgets.of(
                 List.of(budget("web", "web", ONE), budget("shops", shops, ONE), budget("cart", "cart", ONE)));
 
-        assertThat(names(budgets.over(pod("cart-1", app("cart"))))).containsExactly("cart", "shops");
-        assertThat(names(budgets.over(pod("web-1", app("web"))))).containsExactly("shops", "web");
-        assertThat(budgets.over(pod("mail-1", app("mail")))).isEmpty();
+        assertThat(names(budgets.covering(pod("cart-1", app("cart"))))).containsExactly("cart", "shops");
+        assertThat(names(budgets.covering(pod("web-1", app("web"))))).containsExactly("shops", "web");
+        assertThat(budgets.covering(pod("mail-1", app("mail")))).isEmpty();
     }
 
     @Test
@@ -42,13 +42,13 @@ class BudgetsTest {
         Budgets budgets =
                 Budgets.of(List.of(budget("all", EVERYTHING, ONE), budget("none", (LabelSelector) null, ONE)));
 
-        assertThat(names(budgets.over(pod("bare", null)))).containsExactly("all");
+        assertThat(names(budgets.covering(pod("bare", null)))).containsExactly("all");
         assertThat(budgets.all().get(0).coversEverything()).isTrue();
         assertThat(budgets.all().get(1).coversEverything()).isFalse();
     }
 
     @Test
-    void anEmptyAndAnAbsentSelectorStayDifferentOnTheirWayThroughJson() {
+    void emptyAndAbsentSelectorsStayDistinctInJson() {
         String text = "{'apiVersion':'policy/v1','kind':'PodDisruptionBudget','metadata':{'name':'x'},'spec':{%s}}";
         Budget empty = new Budget(read(text.formatted("'selector':{}")));
         Budget absent = new Budget(read(text.formatted("")));
@@ -71,17 +71,17 @@ class BudgetsTest {
     }
 
     @Test
-    void aSelectorThatCannotBeReadCoversNothing() {
+    void invalidSelectorCoversNothing() {
         LabelSelector wrong = new LabelSelectorBuilder()
                 .addToMatchExpressions(new LabelSelectorRequirement("app", "Like", List.of("cart")))
                 .build();
 
-        assertThat(Budgets.of(List.of(budget("odd", wrong, ONE))).over(pod("cart-1", app("cart"))))
+        assertThat(Budgets.of(List.of(budget("odd", wrong, ONE))).covering(pod("cart-1", app("cart"))))
                 .isEmpty();
     }
 
     @Test
-    void aStatusOlderThanTheBudgetSaysNothing() {
+    void statusOfAnOlderGenerationIsIgnored() {
         PodDisruptionBudget counted = new PodDisruptionBudgetBuilder(budget("cart", "cart", ONE))
                 .withNewStatus()
                 .withObservedGeneration(1L)
@@ -97,8 +97,8 @@ class BudgetsTest {
                 .endMetadata()
                 .build();
 
-        assertThat(new Budget(counted).standing()).contains(new Budget.Standing(3, 3, 2, 1));
-        assertThat(new Budget(edited).standing()).isEmpty();
-        assertThat(new Budget(budget("cart", "cart", ONE)).standing()).isEmpty();
+        assertThat(new Budget(counted).currentStatus()).contains(new Budget.Standing(3, 3, 2, 1));
+        assertThat(new Budget(edited).currentStatus()).isEmpty();
+        assertThat(new Budget(budget("cart", "cart", ONE)).currentStatus()).isEmpty();
     }
 }

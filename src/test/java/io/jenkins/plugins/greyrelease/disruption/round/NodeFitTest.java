@@ -1,15 +1,14 @@
 package io.jenkins.plugins.greyrelease.disruption.round;
 
-import java.util.List;
-import java.util.Map;
-import org.junit.jupiter.api.Test;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.api.model.NodeSelectorRequirement;
 import io.fabric8.kubernetes.api.model.NodeSelectorTerm;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
 
 class NodeFitTest {
 

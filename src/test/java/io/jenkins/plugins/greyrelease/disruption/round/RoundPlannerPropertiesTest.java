@@ -23,7 +23,7 @@ class RoundPlannerPropertiesTest {
             @ForAll @IntRange(max = 12) int apps,
             @ForAll @IntRange(min = 1, max = 100) int percent,
             @ForAll @IntRange(min = 1, max = 8) int maxParallel) {
-        RoundTask task = new RandomRoundTask(nodes, racks, apps, percent, maxParallel).draw(seed);
+        RoundTask task = new RandomRoundTask(nodes, racks, apps, percent, maxParallel).generate(seed);
         RoundPlan plan = RoundPlanner.plan(task);
         List<String> drained = new ArrayList<>();
         plan.rounds().forEach(drained::addAll);
@@ -51,17 +51,17 @@ class RoundPlannerPropertiesTest {
         }
         for (RoundTask.Tenant each : task.tenants()) {
             if (round.contains(each.node())) {
-                leaving = leaving.plus(each.wants());
+                leaving = leaving.plus(each.requests());
                 perBudget
                         .computeIfAbsent(each.budgets().get(0), b -> new HashMap<>())
                         .merge(each.node(), 1, Integer::sum);
             } else {
-                free = free.minus(each.wants());
+                free = free.minus(each.requests());
             }
         }
         assertThat(free.holds(leaving) || !plan.crowded().isEmpty()).isTrue();
         Map<String, Integer> atOnce = new HashMap<>();
-        task.allowances().forEach(each -> atOnce.put(each.id(), Math.max(1, each.atOnce())));
+        task.allowances().forEach(each -> atOnce.put(each.id(), Math.max(1, each.maxUnavailable())));
         perBudget.forEach((budget, perNode) -> {
             int sum = perNode.values().stream().mapToInt(n -> n).sum();
             assertThat(sum <= atOnce.get(budget) || perNode.size() == 1).isTrue();

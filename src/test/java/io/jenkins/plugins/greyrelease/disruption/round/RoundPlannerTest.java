@@ -52,7 +52,7 @@ class RoundPlannerTest {
     }
 
     @Test
-    void drainsAsManyNodesAtOnceAsTheBudgetLetsPodsGo() {
+    void roundSizeIsLimitedByTheBudget() {
         for (String each : List.of("n1", "n2", "n3", "n4")) {
             node(each, "", 4);
         }
@@ -65,7 +65,7 @@ class RoundPlannerTest {
     }
 
     @Test
-    void drainsRacksThatShareAnAppOneAfterAnotherAndOthersBesideThem() {
+    void racksThatShareAnAppAreSequentialAndOthersParallel() {
         node("n1", "a", 2)
                 .node("n2", "b", 3)
                 .node("n3", "c", 2)
@@ -95,7 +95,7 @@ class RoundPlannerTest {
     }
 
     @Test
-    void aNodeWithMorePodsThanMayGoIsDrainedWithoutOthersOfThatBudget() {
+    void nodeThatExceedsABudgetIsItsOnlyNodeInTheRound() {
         node("n1", "", 9).node("n2", "", 9).node("n3", "", 9).spare("n9", "", 20);
         app("cart", 2, "n1", "n1", "n1", "n2").app("mail", 1, "n3");
         assertThat(plan(3).rounds()).containsExactlyInAnyOrder(List.of("n1", "n3"), List.of("n2"));
@@ -103,7 +103,7 @@ class RoundPlannerTest {
     }
 
     @Test
-    void takesOnlyNodesWhosePodsFindRoomOnThoseLeft() {
+    void roundSizeIsLimitedByRemainingCapacity() {
         node("n1", "", 2).node("n2", "", 2).node("n3", "", 2);
         app("cart", 9, "n1", "n1", "n2", "n2");
         RoundPlan plan = plan(3);
@@ -113,14 +113,14 @@ class RoundPlannerTest {
     }
 
     @Test
-    void namesAPodThatFindsNoRoomEvenIfItsNodeIsDrainedAlone() {
+    void reportsAPodThatFitsOnNoOtherNode() {
         node("n1", "", 2).spare("n2", "", 1);
         app("cart", 9, "n1", "n1");
         assertThat(plan(1).crowded()).containsEntry("n1", "cart-1");
     }
 
     @Test
-    void aPodThatMustStayInItsRackOrOffItsSiblingsFindsRoomThereOnly() {
+    void placementRespectsRackAndAntiAffinityConstraints() {
         node("n1", "a", 2).spare("n2", "b", 4).spare("n3", "a", 1);
         allowances.add(new Allowance("cart", 9));
         pod("cart", "n1", Optional.empty(), true, "");
@@ -146,14 +146,14 @@ class RoundPlannerTest {
     }
 
     @Test
-    void nothingToDrainIsNoRound() {
+    void emptyTaskHasNoRounds() {
         spare("n1", "", 1);
         assertThat(plan(1).rounds()).isEmpty();
         assertThat(plan(1).ratio()).isEqualTo(1);
     }
 
     @Test
-    void refusesAPodOfABudgetOfWhichNothingIsSaid() {
+    void rejectsAPodWithAnUnknownBudget() {
         node("n1", "", 1);
         pod("cart", "n1", Optional.empty(), false, "");
         assertThatThrownBy(() -> plan(1))
@@ -162,9 +162,9 @@ class RoundPlannerTest {
     }
 
     @Test
-    void needsAtMostASeventhMoreRoundsThanTheBoundForAThousandNodes() {
+    void thousandNodePlanIsWithinFifteenPercentOfTheBound() {
         for (int maxParallel : List.of(20, 1000)) {
-            RoundPlan plan = RoundPlanner.plan(new RandomRoundTask(1000, 3, 500, 50, maxParallel).draw(1));
+            RoundPlan plan = RoundPlanner.plan(new RandomRoundTask(1000, 3, 500, 50, maxParallel).generate(1));
             assertThat(plan.crowded()).isEmpty();
             assertThat(plan.ratio()).isLessThanOrEqualTo(1.15);
         }

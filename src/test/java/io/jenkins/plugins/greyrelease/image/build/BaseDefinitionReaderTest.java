@@ -57,7 +57,7 @@ class BaseDefinitionReaderTest {
     }
 
     @Test
-    void everythingThatIsWrongIsSaidAtOnceWithItsLine() {
+    void allErrorsAreReportedTogetherWithTheirLines() {
         assertThatThrownBy(() -> BaseDefinitionReader.read("bases/php", """
             from: PHP:8
             platform: linux/amd64
@@ -92,7 +92,7 @@ class BaseDefinitionReaderTest {
     }
 
     @Test
-    void theExampleIsRight() throws IOException {
+    void exampleDefinitionIsValid() throws IOException {
         String folder = "examples/images/java";
         BaseDefinition example =
                 BaseDefinitionReader.read(folder, Files.readString(Path.of(folder, BaseDefinitionReader.FILE)));
@@ -100,7 +100,7 @@ class BaseDefinitionReaderTest {
     }
 
     @Test
-    void aBaseCanBeNoImageAtAll() {
+    void baseCanBeScratch() {
         assertThat(BaseDefinitionReader.read("", "from: scratch").from()).isEqualTo(BaseDefinition.SCRATCH);
     }
 }

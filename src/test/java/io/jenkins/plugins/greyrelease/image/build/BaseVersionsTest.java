@@ -25,19 +25,19 @@ class BaseVersionsTest {
 
     private static List<String> order(String... tags) {
         return BaseVersions.of(Arrays.stream(tags).map(BaseVersionsTest::tagged).toList()).oldestFirst().stream()
-                .map(Version::shown)
+                .map(Version::displayName)
                 .toList();
     }
 
     @Test
-    void numbersInTagsCountAsNumbers() {
+    void numbersInTagsAreComparedNumerically() {
         assertThat(order("10.1.10", "10.1.9", "9.0.1", "10.1.09-b"))
                 .containsExactly("9.0.1", "10.1.9", "10.1.09-b", "10.1.10");
         assertThat(order("v2", "2", "v10")).containsExactly("2", "v2", "v10");
     }
 
     @Test
-    void whereAllSayWhenTheyWereCreatedThatIsTheirOrder() {
+    void versionsAreOrderedByCreationTimeIfAllHaveOne() {
         Version feature = new Version(digest("a"), List.of("zz"), false, Instant.ofEpochSecond(10));
         Version fix = new Version(digest("b"), List.of("aa"), true, Instant.ofEpochSecond(20));
         BaseVersions both = BaseVersions.of(List.of(fix, feature));
@@ -45,16 +45,16 @@ class BaseVersionsTest {
         assertThat(both.behind(feature.digest())).hasValue(1);
         Version undated = new Version(digest("c"), List.of("mm"), false, Instant.EPOCH);
         assertThat(BaseVersions.of(List.of(feature, undated, fix)).oldestFirst())
-                .extracting(Version::shown)
+                .extracting(Version::displayName)
                 .containsExactly("aa", "mm", "zz");
     }
 
     @Test
-    void theReleasedVersionIsTheOneWhoseDigestTheTagHas() {
+    void releasedVersionIsFoundByTheDigestOfTheReleasedTag() {
         BaseVersions all = BaseVersions.of(
                 List.of(tagged("10.1.1"), tagged("10.1.2"), tagged("10.1.3"), tagged("10.1.4"), released("10.1.3")));
         assertThat(all.oldestFirst()).hasSize(4);
-        assertThat(all.released().orElseThrow().shown()).isEqualTo("10.1.3");
+        assertThat(all.released().orElseThrow().displayName()).isEqualTo("10.1.3");
         assertThat(all.behind(digest("10.1.1"))).hasValue(2);
         assertThat(all.behind(digest("10.1.3"))).hasValue(0);
         assertThat(all.behind(digest("10.1.4"))).hasValue(-1);
@@ -67,12 +67,12 @@ class BaseVersionsTest {
         assertThat(BaseVersions.of(List.of(released("1")))
                         .released()
                         .orElseThrow()
-                        .shown())
-                .isEqualTo(digest("1").shown());
+                        .displayName())
+                .isEqualTo(digest("1").abbreviated());
     }
 
     @Test
-    void onlyRepositoriesUnderBaseAreThoseOfATypesBaseImages() {
+    void onlyRepositoriesUnderBaseHaveAType() {
         assertThat(BaseImages.type("shop/base/tomcat")).contains("tomcat");
         assertThat(BaseImages.type("base/php/fpm")).contains("php/fpm");
         assertThat(BaseImages.type("library/tomcat")).isEmpty();

@@ -34,7 +34,7 @@ class ImageAssemblyTest {
         """;
 
     @Test
-    void whatTheBaseSaysStaysAndWhatIsNewIsAdded() throws IOException {
+    void baseConfigurationIsKeptAndExtended() throws IOException {
         JsonNode config = config(BASE, settings(Map.of("TZ", "UTC", "MODE", "prod"), List.of(), List.of()));
         assertThat(config.at("/config/StopSignal").asText()).isEqualTo("SIGQUIT");
         assertThat(config.at("/config/Healthcheck/Test/0").asText()).isEqualTo("CMD");
@@ -48,7 +48,7 @@ class ImageAssemblyTest {
     }
 
     @Test
-    void eachLayerHasItsLineInTheHistory() throws IOException {
+    void eachLayerHasAHistoryEntry() throws IOException {
         JsonNode history =
                 config(BASE, settings(Map.of(), List.of(), List.of())).path("history");
         int layers = 0;
@@ -60,7 +60,7 @@ class ImageAssemblyTest {
     }
 
     @Test
-    void anEntrypointReplacesTheBasesAndItsCommand() throws IOException {
+    void entrypointReplacesTheBaseEntrypointAndCommand() throws IOException {
         JsonNode config = config(BASE, settings(Map.of(), List.of("/other"), List.of()));
         assertThat(texts(config.at("/config/Entrypoint"))).containsExactly("/other");
         assertThat(config.at("/config").has("Cmd")).isFalse();
@@ -70,7 +70,7 @@ class ImageAssemblyTest {
     }
 
     @Test
-    void whatTheBaseWasBuiltFromIsNotTakenForWhatThisWasBuiltFrom() throws IOException {
+    void provenanceLabelsOfTheBaseAreNotInherited() throws IOException {
         JsonNode labels = config(BASE, settings(Map.of(), List.of(), List.of())).at("/config/Labels");
         assertThat(labels.path("vendor").asText()).isEqualTo("acme");
         assertThat(labels.has(ImageLabels.REVISION)).isFalse();
@@ -78,7 +78,7 @@ class ImageAssemblyTest {
     }
 
     @Test
-    void anImageWithoutABaseSaysWhatItRunsOn() throws IOException {
+    void scratchImageDeclaresItsPlatform() throws IOException {
         JsonNode config = config("{}", settings(Map.of(), List.of("/app"), List.of()));
         assertThat(config.path("os").asText()).isEqualTo("linux");
         assertThat(config.path("architecture").asText()).isEqualTo("arm");
@@ -86,7 +86,7 @@ class ImageAssemblyTest {
     }
 
     @Test
-    void layersOfADockerBaseAreCalledByTheirOtherName() throws IOException {
+    void dockerLayersGetTheOciMediaType() throws IOException {
         JsonNode base = JSON.readTree("""
             {"layers":[{"mediaType":"application/vnd.docker.image.rootfs.diff.tar.gzip","digest":"sha256:1","size":5},
                        {"mediaType":"application/vnd.oci.image.layer.v1.tar+zstd","digest":"sha256:2","size":6}]}\

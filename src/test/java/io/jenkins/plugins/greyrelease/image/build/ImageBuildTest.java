@@ -46,22 +46,24 @@ class ImageBuildTest {
     @TempDir
     private Path temp;
 
-    private Yard yard;
+    private Yard fixture;
 
     @BeforeEach
     void workspace() {
-        yard = new Yard(temp);
-        yard.workspace.with("bases/java/start.sh", "#!/bin/sh\nexec java\n").zip("cart.jar", Folder.springBoot("v1"));
+        fixture = new Yard(temp);
+        fixture.workspace
+                .with("bases/java/start.sh", "#!/bin/sh\nexec java\n")
+                .zip("cart.jar", Folder.springBoot("v1"));
     }
 
     /** The digest depends only on the input, so it is also the same on another JDK. */
     @Test
     void theSameInputGivesTheSameDigestEverywhere() {
-        BuiltImage base = yard.stage.end(yard.base(SCRATCH, "1", true));
+        BuiltImage base = fixture.stage.end(fixture.base(SCRATCH, "1", true));
         assertThat(base.image())
                 .hasToString(
                         "test.example/base/java:1@sha256:6d6da0f41e539b318441c38cb6039523db10a462fb0e68188b70b9675e948ba3");
-        BuiltImage app = yard.stage.end(yard.app(Yard.content("cart.jar"), "1.0"));
+        BuiltImage app = fixture.stage.end(fixture.app(Yard.content("cart.jar"), "1.0"));
         assertThat(app.image())
                 .hasToString(
                         "test.example/shop/cart:1.0@sha256:63e8649029c1af3f0ce60b3793ad5239118d3271d551f2b0dd35ad1062dc32bb");
@@ -72,10 +74,10 @@ class ImageBuildTest {
     }
 
     @Test
-    void doingItAgainSendsNothing() {
-        yard.stage.end(yard.base(SCRATCH, "1", true));
-        BuiltImage first = yard.stage.end(yard.app(Yard.content("cart.jar"), "1.0"));
-        BuiltImage second = yard.stage.end(yard.app(Yard.content("cart.jar"), "1.0"));
+    void repeatedBuildUploadsNothing() {
+        fixture.stage.end(fixture.base(SCRATCH, "1", true));
+        BuiltImage first = fixture.stage.end(fixture.app(Yard.content("cart.jar"), "1.0"));
+        BuiltImage second = fixture.stage.end(fixture.app(Yard.content("cart.jar"), "1.0"));
         assertThat(second.image()).isEqualTo(first.image());
         assertThat(first.uploaded()).isPositive();
         assertThat(second.uploaded()).isZero();
@@ -83,32 +85,32 @@ class ImageBuildTest {
     }
 
     @Test
-    void aProjectThatPreventsImagesWithoutAScanGetsThemAndTheLogSaysSo() {
-        yard.stage.end(yard.base(SCRATCH, "1", true));
-        yard.test.as(KnownRegistries.preventing("shop"));
-        BuiltImage app = yard.stage.end(yard.app(Yard.content("cart.jar"), "1.0"));
-        BuiltImage again = yard.stage.end(yard.app(Yard.content("cart.jar"), "1.0"));
+    void pushToAProjectThatBlocksUnscannedImagesLogsTheBlock() {
+        fixture.stage.end(fixture.base(SCRATCH, "1", true));
+        fixture.test.as(KnownRegistries.preventing("shop"));
+        BuiltImage app = fixture.stage.end(fixture.app(Yard.content("cart.jar"), "1.0"));
+        BuiltImage again = fixture.stage.end(fixture.app(Yard.content("cart.jar"), "1.0"));
         assertThat(again.image()).isEqualTo(app.image());
-        assertThat(yard.log)
+        assertThat(fixture.log)
                 .contains("nobody may pull shop/cart:1.0 from registry test yet: PROJECTPOLICYVIOLATION current image"
                         + " without vulnerability scanning cannot be pulled due to configured policy");
-        assertThat(yard.stage.failure(yard.stage.client(yard.test).resolve("shop/cart", "1.0")))
+        assertThat(fixture.stage.failure(fixture.stage.client(fixture.test).resolve("shop/cart", "1.0")))
                 .hasMessageContaining("without vulnerability scanning");
     }
 
     @Test
-    void anApplicationStandsOnTheReleasedBaseAndSaysSo() {
-        BuiltImage base = yard.stage.end(yard.base(SCRATCH, "1", true));
-        yard.stage.end(yard.base(SCRATCH.replace("1000", "2000"), "2", false));
-        BuiltImage app = yard.stage.end(yard.app(Yard.content("cart.jar"), "1.0"));
-        Manifest manifest = yard.manifest(app.image());
+    void applicationIsBuiltOnTheReleasedBaseAndDeclaresIt() {
+        BuiltImage base = fixture.stage.end(fixture.base(SCRATCH, "1", true));
+        fixture.stage.end(fixture.base(SCRATCH.replace("1000", "2000"), "2", false));
+        BuiltImage app = fixture.stage.end(fixture.app(Yard.content("cart.jar"), "1.0"));
+        Manifest manifest = fixture.manifest(app.image());
         String digest = base.image().digest().orElseThrow().toString();
         assertThat(manifest.annotations())
                 .containsEntry(ImageLabels.BASE_DIGEST, digest)
                 .containsEntry(ImageLabels.BASE_NAME, "test.example/base/java:released")
                 .containsEntry(ImageLabels.VERSION, "1.0")
                 .doesNotContainKeys(ImageLabels.TYPE, ImageLabels.INTO);
-        JsonNode config = yard.config(app.image());
+        JsonNode config = fixture.config(app.image());
         assertThat(config.at("/config/User").asText()).isEqualTo("1000");
         assertThat(config.at("/config/Labels").path(ImageLabels.BASE_DIGEST).asText())
                 .isEqualTo(digest);
@@ -120,171 +122,173 @@ class ImageBuildTest {
 
     @Test
     void layersOfTheBaseAreMountedNotSentAgain() {
-        yard.stage.end(yard.base(SCRATCH, "1", true));
-        long before = yard.stage.traffic(yard.test).mounted();
-        yard.stage.end(yard.app(Yard.content("cart.jar"), "1.0"));
-        assertThat(yard.stage.traffic(yard.test).mounted()).isGreaterThan(before);
+        fixture.stage.end(fixture.base(SCRATCH, "1", true));
+        long before = fixture.stage.traffic(fixture.test).mounted();
+        fixture.stage.end(fixture.app(Yard.content("cart.jar"), "1.0"));
+        assertThat(fixture.stage.traffic(fixture.test).mounted()).isGreaterThan(before);
     }
 
     @Test
-    void whereMountsAreRefusedLayersOfTheBaseAreSent() {
-        yard.stage.end(yard.base(SCRATCH, "1", true));
-        yard.test.faults().refuseMounts(true);
-        BuiltImage app = yard.stage.end(yard.app(Yard.content("cart.jar"), "1.0"));
+    void baseLayersAreUploadedIfMountsAreRejected() {
+        fixture.stage.end(fixture.base(SCRATCH, "1", true));
+        fixture.test.faults().refuseMounts(true);
+        BuiltImage app = fixture.stage.end(fixture.app(Yard.content("cart.jar"), "1.0"));
         assertThat(app.kept()).isZero();
-        assertWhole(app.image());
+        assertComplete(app.image());
     }
 
     @Test
-    void aBaseFromAnotherRegistryIsBroughtAlongForEachPlatform() {
-        yard.hub.put("library/jre", "17", SampleImage.index("jre", List.of("amd64", "arm64", "s390x"), 3000, 500));
-        BuiltImage base = yard.stage.end(yard.base(ON_HUB, "1", true));
+    void externalBaseIsCopiedForEachPlatform() {
+        fixture.hub.put("library/jre", "17", SampleImage.index("jre", List.of("amd64", "arm64", "s390x"), 3000, 500));
+        BuiltImage base = fixture.stage.end(fixture.base(ON_HUB, "1", true));
         assertThat(base.platforms()).containsExactly(Platform.of("linux/amd64"), Platform.of("linux/arm64"));
-        Manifest index = yard.manifest(base.image());
+        Manifest index = fixture.manifest(base.image());
         assertThat(index.isIndex()).isTrue();
         assertThat(index.annotations()).containsEntry(ImageLabels.BASE_NAME, "hub.example/library/jre:17");
-        BuiltImage app = yard.stage.end(
-                yard.app(Yard.content("cart.jar"), "1.0", Platform.of("linux/amd64"), Platform.of("linux/arm64")));
-        assertWhole(app.image());
-        Manifest apps = yard.manifest(app.image());
+        BuiltImage app = fixture.stage.end(
+                fixture.app(Yard.content("cart.jar"), "1.0", Platform.of("linux/amd64"), Platform.of("linux/arm64")));
+        assertComplete(app.image());
+        Manifest apps = fixture.manifest(app.image());
         assertThat(apps.manifests()).hasSize(2);
         for (Descriptor each : apps.manifests()) {
             ImageRef one = app.image().at(each.digest());
-            assertThat(yard.config(one).path("architecture").asText())
+            assertThat(fixture.config(one).path("architecture").asText())
                     .isEqualTo(each.platform().orElseThrow().architecture());
         }
     }
 
     @Test
-    void aBaseFromAnotherRegistryIsBroughtOnceForAllApplications() {
+    void externalBaseIsCopiedOnceForAllApplications() {
         SampleImage jre = SampleImage.of("jre", 30_000, 5000);
-        yard.hub.put("library/jre", "17", jre);
+        fixture.hub.put("library/jre", "17", jre);
         Stands onHub = new Stands(Optional.of(ImageRef.of("hub.example/library/jre:17")), Optional.empty());
-        yard.stage.end(yard.app("cart", onHub, Yard.content("cart.jar"), "1.0"));
-        assertThat(yard.stage.traffic(yard.hub).down()).isGreaterThanOrEqualTo(35_000);
-        RegistryTraffic.Amounts before = yard.stage.traffic(yard.test);
-        long read = yard.stage.traffic(yard.hub).down();
-        BuiltImage second = yard.stage.end(yard.app("pay", onHub, Yard.content("cart.jar"), "1.0"));
-        assertWhole(second.image());
-        RegistryTraffic.Amounts after = yard.stage.traffic(yard.test);
+        fixture.stage.end(fixture.app("cart", onHub, Yard.content("cart.jar"), "1.0"));
+        assertThat(fixture.stage.traffic(fixture.hub).down()).isGreaterThanOrEqualTo(35_000);
+        RegistryTraffic.Amounts before = fixture.stage.traffic(fixture.test);
+        long read = fixture.stage.traffic(fixture.hub).down();
+        BuiltImage second = fixture.stage.end(fixture.app("pay", onHub, Yard.content("cart.jar"), "1.0"));
+        assertComplete(second.image());
+        RegistryTraffic.Amounts after = fixture.stage.traffic(fixture.test);
         assertThat(after.mounted() - before.mounted()).isEqualTo(35_000);
         // Only the configuration of the base is downloaded.
-        assertThat(yard.stage.traffic(yard.hub).down() - read).isLessThan(1000);
+        assertThat(fixture.stage.traffic(fixture.hub).down() - read).isLessThan(1000);
         // Only the application's own bytes are uploaded.
         assertThat(after.up() - before.up()).isEqualTo(second.uploaded()).isLessThan(30_000);
     }
 
     @Test
-    void aBaseThatWasCopiedToTheRegistryIsMountedThoughItIsNamedElsewhere() {
+    void externalBaseIsMountedFromALocalCopy() {
         SampleImage jre = SampleImage.of("jre", 30_000);
-        yard.hub.put("library/jre", "17", jre);
-        yard.test.put("library/jre", "seventeen", jre);
+        fixture.hub.put("library/jre", "17", jre);
+        fixture.test.put("library/jre", "seventeen", jre);
         Stands onHub = new Stands(Optional.of(ImageRef.of("hub.example/library/jre:17")), Optional.empty());
-        BuiltImage app = yard.stage.end(yard.app(onHub, Yard.content("cart.jar"), "1.0"));
-        assertThat(yard.stage.traffic(yard.test).mounted()).isEqualTo(30_000);
+        BuiltImage app = fixture.stage.end(fixture.app(onHub, Yard.content("cart.jar"), "1.0"));
+        assertThat(fixture.stage.traffic(fixture.test).mounted()).isEqualTo(30_000);
         assertThat(app.kept()).isEqualTo(30_000);
     }
 
     @Test
-    void whatARepositoryHasLostMeanwhileIsBroughtAnew() {
-        yard.hub.put("library/jre", "17", SampleImage.of("jre", 30_000));
+    void layersLostFromAMountSourceAreCopiedAgain() {
+        fixture.hub.put("library/jre", "17", SampleImage.of("jre", 30_000));
         Stands onHub = new Stands(Optional.of(ImageRef.of("hub.example/library/jre:17")), Optional.empty());
-        yard.stage.end(yard.app("cart", onHub, Yard.content("cart.jar"), "1.0"));
-        yard.test.blobs("shop/cart").forEach(blob -> yard.test.lose("shop/cart", blob));
-        assertWhole(yard.stage
-                .end(yard.app("pay", onHub, Yard.content("cart.jar"), "1.0"))
+        fixture.stage.end(fixture.app("cart", onHub, Yard.content("cart.jar"), "1.0"));
+        fixture.test.blobs("shop/cart").forEach(blob -> fixture.test.lose("shop/cart", blob));
+        assertComplete(fixture.stage
+                .end(fixture.app("pay", onHub, Yard.content("cart.jar"), "1.0"))
                 .image());
-        assertWhole(yard.stage
-                .end(yard.app("mail", onHub, Yard.content("cart.jar"), "1.0"))
+        assertComplete(fixture.stage
+                .end(fixture.app("mail", onHub, Yard.content("cart.jar"), "1.0"))
                 .image());
-        assertThat(yard.stage.traffic(yard.test).mounted()).isEqualTo(30_000);
+        assertThat(fixture.stage.traffic(fixture.test).mounted()).isEqualTo(30_000);
     }
 
     @Test
-    void aPlatformThatTheBaseHasNotIsRefused() {
-        yard.hub.put("library/jre", "17", SampleImage.index("jre", List.of("amd64", "s390x"), 300));
-        assertThat(yard.failure(yard.base(ON_HUB, "1", true)))
+    void platformMissingFromTheBaseIsRejected() {
+        fixture.hub.put("library/jre", "17", SampleImage.index("jre", List.of("amd64", "s390x"), 300));
+        assertThat(fixture.failure(fixture.base(ON_HUB, "1", true)))
                 .hasMessageContainingAll(
                         "hub.example/library/jre:17@sha256:", "nothing for linux/arm64", "linux/amd64, linux/s390x");
     }
 
     @Test
-    void aVersionStaysWhatItIs() {
-        BuiltImage first = yard.stage.end(yard.base(SCRATCH, "1", false));
-        assertThat(yard.stage.end(yard.base(SCRATCH, "1", false)).image()).isEqualTo(first.image());
-        assertThat(yard.failure(yard.base(SCRATCH.replace("1000", "2000"), "1", true)))
+    void versionTagIsImmutable() {
+        BuiltImage first = fixture.stage.end(fixture.base(SCRATCH, "1", false));
+        assertThat(fixture.stage.end(fixture.base(SCRATCH, "1", false)).image()).isEqualTo(first.image());
+        assertThat(fixture.failure(fixture.base(SCRATCH.replace("1000", "2000"), "1", true)))
                 .isInstanceOf(BuildFailure.class)
                 .hasMessageContainingAll(
                         "version 1 of base/java", first.image().digest().get().toString(), "new 'tag'");
-        assertThat(yard.test.digest("base/java", "1"))
+        assertThat(fixture.test.digest("base/java", "1"))
                 .contains(first.image().digest().get().toString());
-        assertThat(yard.test.digest("base/java", BaseImages.RELEASED)).isEmpty();
+        assertThat(fixture.test.digest("base/java", BaseImages.RELEASED)).isEmpty();
     }
 
     @Test
-    void oneVersionIsReleasedAtATimeAndTheListSaysWhich() {
-        yard.stage.end(yard.base(SCRATCH, "1", true));
-        BuiltImage second = yard.stage.end(yard.base(SCRATCH.replace("1000", "2000"), "2", true));
-        BaseVersions versions = yard.stage.end(BaseImages.versions(yard.stage.client(yard.test), "base/java"));
-        assertThat(versions.oldestFirst()).extracting(BaseImages.Version::shown).containsExactly("1", "2");
+    void versionListShowsTheSingleReleasedVersion() {
+        fixture.stage.end(fixture.base(SCRATCH, "1", true));
+        BuiltImage second = fixture.stage.end(fixture.base(SCRATCH.replace("1000", "2000"), "2", true));
+        BaseVersions versions = fixture.stage.end(BaseImages.versions(fixture.stage.client(fixture.test), "base/java"));
+        assertThat(versions.oldestFirst())
+                .extracting(BaseImages.Version::displayName)
+                .containsExactly("1", "2");
         assertThat(versions.released())
                 .contains(new BaseImages.Version(second.image().digest().get(), List.of("2"), true, Instant.EPOCH));
-        BuiltImage app = yard.stage.end(yard.app(Yard.content("cart.jar"), "1.0"));
-        BaseLabels told = yard.stage.end(
-                BaseLabels.read(yard.stage.client(yard.test), app.image().repository(), "1.0"));
-        assertThat(told.image()).isEqualTo(app.image().digest().orElseThrow());
-        assertThat(versions.behind(told.base().orElseThrow())).hasValue(0);
-        assertThat(told.name()).contains("test.example/base/java:released");
+        BuiltImage app = fixture.stage.end(fixture.app(Yard.content("cart.jar"), "1.0"));
+        BaseLabels declared = fixture.stage.end(
+                BaseLabels.read(fixture.stage.client(fixture.test), app.image().repository(), "1.0"));
+        assertThat(declared.image()).isEqualTo(app.image().digest().orElseThrow());
+        assertThat(versions.behind(declared.base().orElseThrow())).hasValue(0);
+        assertThat(declared.name()).contains("test.example/base/java:released");
     }
 
     @Test
-    void whatIsNotSaidOfTheSourceIsTakenFromTheCheckout() {
-        yard.workspace
+    void unspecifiedOriginIsTakenFromTheCheckout() {
+        fixture.workspace
                 .with(".git/HEAD", "a".repeat(40))
                 .with(".git/config", "[remote \"origin\"]\nurl = https://ci:s3cret@git.example/shop/cart.git\n");
-        yard.stage.end(yard.base(SCRATCH, "1", true));
-        BuiltImage app = yard.stage.end(yard.app(Yard.content("cart.jar"), "1.0"));
-        assertThat(yard.manifest(app.image()).annotations())
+        fixture.stage.end(fixture.base(SCRATCH, "1", true));
+        BuiltImage app = fixture.stage.end(fixture.app(Yard.content("cart.jar"), "1.0"));
+        assertThat(fixture.manifest(app.image()).annotations())
                 .containsEntry(ImageLabels.SOURCE, "https://git.example/shop/cart.git")
                 .containsEntry(ImageLabels.REVISION, "a".repeat(40))
                 .containsEntry(ImageLabels.CREATED, "1970-01-01T00:00:00Z");
-        assertThat(yard.stage.end(BaseLabels.label(
-                        yard.stage.client(yard.test), app.image().repository(), "1.0", ImageLabels.REVISION)))
+        assertThat(fixture.stage.end(BaseLabels.label(
+                        fixture.stage.client(fixture.test), app.image().repository(), "1.0", ImageLabels.REVISION)))
                 .contains("a".repeat(40));
-        assertThat(yard.log)
+        assertThat(fixture.log)
                 .contains("built from " + "a".repeat(40) + " of https://git.example/shop/cart.git")
                 .anyMatch(
                         line -> line.startsWith("the checkout does not tell all that it might: when " + "a".repeat(40)))
                 .noneMatch(line -> line.contains("s3cret"));
         // A base image has no revision label, so that another commit does not change its digest.
-        assertThat(yard.manifest(ImageRef.of("test.example/base/java:1")).annotations())
+        assertThat(fixture.manifest(ImageRef.of("test.example/base/java:1")).annotations())
                 .doesNotContainKey(ImageLabels.REVISION);
     }
 
     @Test
-    void withoutAReleasedBaseItSaysWhereItLooked() {
-        assertThat(yard.failure(yard.app(Yard.content("cart.jar"), "1.0")))
+    void missingReleasedBaseListsTheSearchedLocations() {
+        assertThat(fixture.failure(fixture.app(Yard.content("cart.jar"), "1.0")))
                 .hasMessageContainingAll(
                         "no base image of type 'java'", "test.example/shop/base/java:released",
                         "test.example/base/java:released", "release: true");
     }
 
     @Test
-    void aBaseThatIsNotThereOrCannotBeReachedIsNamed() {
+    void missingOrUnreachableBaseIsReported() {
         Stands missing = new Stands(Optional.of(ImageRef.of("hub.example/library/jre:99")), Optional.empty());
-        assertThat(yard.failure(yard.app(missing, Yard.content("cart.jar"), "1.0")))
+        assertThat(fixture.failure(fixture.app(missing, Yard.content("cart.jar"), "1.0")))
                 .hasMessageContainingAll("base image hub.example/library/jre:99 is not there", "knows no '99'");
         Stands nowhere = new Stands(Optional.of(ImageRef.of("quay.example/jre:1")), Optional.empty());
-        assertThatThrownBy(() -> yard.stage.end(yard.app(nowhere, Yard.content("cart.jar"), "1.0")))
+        assertThatThrownBy(() -> fixture.stage.end(fixture.app(nowhere, Yard.content("cart.jar"), "1.0")))
                 .hasMessageContaining("there is no way to quay.example");
     }
 
     @Test
-    void configurationIsTheLastLayerAndTheMainClassIsRunWhereTheBaseSaysNothing() {
-        yard.hub.put("library/jre", "17", SampleImage.of("jre", 300));
-        yard.workspace.with("conf/app.yml", "a: 1");
+    void configurationIsTheLastLayerAndMainClassIsTheDefaultCommand() {
+        fixture.hub.put("library/jre", "17", SampleImage.of("jre", 300));
+        fixture.workspace.with("conf/app.yml", "a: 1");
         Stands jre = new Stands(Optional.of(ImageRef.of("hub.example/library/jre:17")), Optional.empty());
-        BuiltImage app = yard.stage.end(yard.app(
+        BuiltImage app = fixture.stage.end(fixture.app(
                 jre,
                 new Content(
                         "cart.jar",
@@ -294,7 +298,7 @@ class ImageBuildTest {
                         List.of(),
                         List.of()),
                 "1.0"));
-        JsonNode config = yard.config(app.image());
+        JsonNode config = fixture.config(app.image());
         JsonNode history = config.path("history");
         assertThat(history.get(history.size() - 1).path("comment").asText()).isEqualTo("configuration");
         assertThat(config.at("/config/Cmd").toString())
@@ -302,49 +306,50 @@ class ImageBuildTest {
     }
 
     @Test
-    void anUploadThatIsCutGoesOn() {
+    void interruptedUploadResumes() {
         StringBuilder noise = new StringBuilder();
         new SplittableRandom(1).ints(3 * Stage.CHUNK, 33, 126).forEach(each -> noise.append((char) each));
-        yard.workspace.with("bases/java/start.sh", noise.toString());
-        yard.test.faults().cutUpload(1, false);
-        BuiltImage base = yard.stage.end(yard.base(SCRATCH, "1", true));
-        assertWhole(base.image());
+        fixture.workspace.with("bases/java/start.sh", noise.toString());
+        fixture.test.faults().cutUpload(1, false);
+        BuiltImage base = fixture.stage.end(fixture.base(SCRATCH, "1", true));
+        assertComplete(base.image());
     }
 
     @Test
-    void aRegistryThatIsFullSaysSoAndNothingIsTagged() {
-        yard.test.faults().quota("base", 10);
-        assertThat(yard.stage.failure(yard.base(SCRATCH, "1", true)))
+    void exceededQuotaIsReportedAndNothingIsTagged() {
+        fixture.test.faults().quota("base", 10);
+        assertThat(fixture.stage.failure(fixture.base(SCRATCH, "1", true)))
                 .hasMessageContainingAll("registry test", "base/java")
                 .message()
                 .containsIgnoringCase("quota");
-        assertThat(yard.test.digest("base/java", "1")).isEmpty();
+        assertThat(fixture.test.digest("base/java", "1")).isEmpty();
     }
 
     @Test
-    void stoppedItTagsNothing() {
-        yard.halt.stop("ada");
-        assertThatThrownBy(() -> yard.stage.end(yard.base(SCRATCH, "1", true))).hasMessageContaining("stopped by ada");
-        assertThat(yard.test.digest("base/java", "1")).isEmpty();
+    void stoppedBuildSetsNoTag() {
+        fixture.cancellation.stop("ada");
+        assertThatThrownBy(() -> fixture.stage.end(fixture.base(SCRATCH, "1", true)))
+                .hasMessageContaining("stopped by ada");
+        assertThat(fixture.test.digest("base/java", "1")).isEmpty();
     }
 
     @Test
-    void filesThatAreRefusedReachNoRegistry() {
-        yard.workspace.with("bases/java/keys/id_rsa", "x");
-        assertThat(yard.failure(yard.base("""
+    void rejectedFilesAreNotUploaded() {
+        fixture.workspace.with("bases/java/keys/id_rsa", "x");
+        assertThat(fixture.failure(fixture.base("""
             from: scratch
             files:
               - {from: keys, to: /opt/keys}
             """, "1", true)))
                 .isInstanceOf(LayerException.class)
                 .hasMessageContaining("bases/java/keys/id_rsa (");
-        assertThat(yard.stage.traffic(yard.test).up()).isZero();
+        assertThat(fixture.stage.traffic(fixture.test).up()).isZero();
     }
 
     @Test
-    void layersAreDeletedOnceTheyAreNotNeededAnyMore() {
+    void closingLayersDeletesTheirFiles() {
         LayerOrder order = BaseDefinitionReader.read("bases/java", SCRATCH).layers();
-        Layers layers = yard.stage.end(yard.bench().layers().apply(order));
+        Layers layers = fixture.stage.end(fixture.context().layers().apply(order));
         Path file = Path.of(layers.made().layers().get(0).file());
         assertThat(file).exists();
         layers.close();
@@ -352,12 +357,12 @@ class ImageBuildTest {
     }
 
     /** Asserts that all blobs that the manifests refer to exist. */
-    private void assertWhole(ImageRef image) {
-        Manifest manifest = yard.manifest(image);
+    private void assertComplete(ImageRef image) {
+        Manifest manifest = fixture.manifest(image);
         for (Descriptor each : manifest.manifests()) {
-            assertWhole(image.at(each.digest()));
+            assertComplete(image.at(each.digest()));
         }
-        assertThat(yard.test.blobs(image.repository()))
+        assertThat(fixture.test.blobs(image.repository()))
                 .containsAll(manifest.blobs().stream()
                         .map(each -> each.digest().toString())
                         .toList());

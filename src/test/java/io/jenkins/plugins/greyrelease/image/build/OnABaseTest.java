@@ -33,11 +33,11 @@ class OnABaseTest {
     @TempDir
     private Path temp;
 
-    private Yard yard;
+    private Yard fixture;
 
     @BeforeEach
     void base() {
-        yard = new Yard(temp);
+        fixture = new Yard(temp);
         Layer debian = new Layer()
                 .folder("usr/bin/", 0755, 0)
                 .link("bin", "usr/bin")
@@ -47,13 +47,13 @@ class OnABaseTest {
                 .link("usr/bin/python3", "python3.13")
                 .folder("srv/tomcat/logs/", 0700, 0);
         Layer jre = new Layer().folder("app/", 0750, 1000);
-        yard.hub.put("os/debian", "12", SampleImage.layered(List.of(debian.gzip(), jre.gzip())));
-        yard.workspace.with("bases/java/start.sh", "#!/bin/sh\n");
+        fixture.hub.put("os/debian", "12", SampleImage.layered(List.of(debian.gzip(), jre.gzip())));
+        fixture.workspace.with("bases/java/start.sh", "#!/bin/sh\n");
     }
 
     @Test
-    void linksAreFollowedAndFoldersThatAreThereKeepOwnersAndPermissions() throws IOException {
-        BuiltImage built = yard.stage.end(yard.base("""
+    void linksAreFollowedAndExistingDirectoriesKeepOwnerAndMode() throws IOException {
+        BuiltImage built = fixture.stage.end(fixture.base("""
             from: hub.example/os/debian:12
             files:
               - {from: start.sh, to: /bin/start.sh, executable: true}
@@ -73,9 +73,9 @@ class OnABaseTest {
     }
 
     @Test
-    void foldersThatTheUserMayWriteAreHisAndStayHis() throws IOException {
-        yard.workspace.with("bases/java/logs/README", "x");
-        BuiltImage built = yard.stage.end(yard.base("""
+    void writableDirectoriesAreOwnedByTheUserInAllLayers() throws IOException {
+        fixture.workspace.with("bases/java/logs/README", "x");
+        BuiltImage built = fixture.stage.end(fixture.base("""
             from: hub.example/os/debian:12
             user: tomcat
             writable: [/srv/tomcat/logs, /srv/tomcat/work]
@@ -87,7 +87,7 @@ class OnABaseTest {
                 .containsEntry("srv/tomcat/logs/", "700 998:997")
                 .containsEntry("srv/tomcat/work/", "755 998:997");
         assertThat(entries(built, "files")).containsEntry("srv/tomcat/logs/", "700 998:997");
-        assertThat(yard.failure(yard.base("""
+        assertThat(fixture.failure(fixture.base("""
             from: hub.example/os/debian:12
             user: nobody-here
             writable: [/work]
@@ -97,9 +97,9 @@ class OnABaseTest {
 
     /** As in a rehearsal, where the users of a base image are unknown. */
     @Test
-    void usersOfAnImageThatStandsForAnotherAreNotLookedFor() throws IOException {
-        yard.hub.put("os/debian", "12", SampleImage.of("debian", 300));
-        BuiltImage built = yard.stage.end(yard.base("""
+    void userIsNotLookedUpInAFakeBase() throws IOException {
+        fixture.hub.put("os/debian", "12", SampleImage.of("debian", 300));
+        BuiltImage built = fixture.stage.end(fixture.base("""
             from: hub.example/os/debian:12
             user: tomcat
             writable: [/work]
@@ -109,48 +109,48 @@ class OnABaseTest {
 
     @Test
     void aFolderOfTheBaseIsNotReplacedByAFileNorAFileByAFolder() {
-        yard.workspace.with("dist/bin/logs", "x").with("conf/a/b", "x");
-        assertThat(yard.failure(yard.app(DEBIAN, content("dist/bin", "/srv/tomcat"), "1")))
+        fixture.workspace.with("dist/bin/logs", "x").with("conf/a/b", "x");
+        assertThat(fixture.failure(fixture.app(DEBIAN, content("dist/bin", "/srv/tomcat"), "1")))
                 .hasMessageContaining("dist/bin/logs cannot go to /srv/tomcat/logs: that is a folder in the image");
-        assertThat(yard.failure(yard.app(DEBIAN, content("conf", "/etc/passwd"), "1")))
+        assertThat(fixture.failure(fixture.app(DEBIAN, content("conf", "/etc/passwd"), "1")))
                 .hasMessageContaining("conf/a/b cannot go to /etc/passwd/a/b: a folder on the way");
     }
 
     /** As in a Python virtual environment. */
     @Test
-    void aLinkMayLeadToWhatTheBaseHasAndToNothingElseOutside() throws IOException {
-        yard.workspace
+    void outwardLinkMustPointIntoTheBase() throws IOException {
+        fixture.workspace
                 .with("venv/lib/app.py", "x")
                 .link("venv/bin/python", Path.of("/usr/bin/python3"))
                 .link("venv/log", Path.of("/dev/stdout"));
-        BuiltImage built = yard.stage.end(yard.app(DEBIAN, content("venv", "/app"), "1"));
+        BuiltImage built = fixture.stage.end(fixture.app(DEBIAN, content("venv", "/app"), "1"));
         assertThat(entries(built, "app resources"))
                 .containsEntry("app/bin/python", "-> /usr/bin/python3")
                 .containsEntry("app/log", "-> /dev/stdout");
-        yard.workspace.link("venv/bin/node", Path.of("/usr/bin/node"));
-        assertThat(yard.failure(yard.app(DEBIAN, content("venv", "/app"), "2")))
+        fixture.workspace.link("venv/bin/node", Path.of("/usr/bin/node"));
+        assertThat(fixture.failure(fixture.app(DEBIAN, content("venv", "/app"), "2")))
                 .isInstanceOf(BuildFailure.class)
                 .hasMessageContainingAll("venv/bin/node (to /usr/bin/node)", "hub.example/os/debian:12");
-        assertThat(yard.test.digest("shop/cart", "2")).isEmpty();
+        assertThat(fixture.test.digest("shop/cart", "2")).isEmpty();
     }
 
     @Test
     void theLayersOfABaseAreReadOnce() {
-        yard.workspace.with("dist/a", "a").with("dist/b", "b");
-        yard.stage.end(yard.app("cart", DEBIAN, content("dist", "/app"), "1"));
-        long read = yard.stage.traffic(yard.hub).down();
-        yard.stage.end(yard.app("pay", DEBIAN, content("dist", "/app"), "1"));
+        fixture.workspace.with("dist/a", "a").with("dist/b", "b");
+        fixture.stage.end(fixture.app("cart", DEBIAN, content("dist", "/app"), "1"));
+        long read = fixture.stage.traffic(fixture.hub).down();
+        fixture.stage.end(fixture.app("pay", DEBIAN, content("dist", "/app"), "1"));
         // Only the configuration is downloaded.
-        assertThat(yard.stage.traffic(yard.hub).down() - read).isLessThan(500);
+        assertThat(fixture.stage.traffic(fixture.hub).down() - read).isLessThan(500);
     }
 
     @Test
-    void aLayerThatIsNoneIsNamedWithItsRegistry() {
-        yard.hub.put(
+    void invalidBaseLayerIsReportedWithItsRegistry() {
+        fixture.hub.put(
                 "os/debian",
                 "12",
                 SampleImage.layered(List.of("no archive".repeat(99).getBytes())));
-        assertThatThrownBy(() -> yard.stage.end(yard.app(DEBIAN, content("bases", "/app"), "1")))
+        assertThatThrownBy(() -> fixture.stage.end(fixture.app(DEBIAN, content("bases", "/app"), "1")))
                 .hasMessageContainingAll("registry hub", "os/debian", "no tar archive");
     }
 
@@ -160,24 +160,24 @@ class OnABaseTest {
 
     /** The entries of the named layer, each with its permissions and owner, or its link target. */
     private Map<String, String> entries(BuiltImage built, String layer) throws IOException {
-        JsonNode history = yard.config(built.image()).path("history");
-        List<Descriptor> blobs = yard.manifest(built.image()).blobs();
+        JsonNode history = fixture.config(built.image()).path("history");
+        List<Descriptor> blobs = fixture.manifest(built.image()).blobs();
         Map<String, String> entries = new TreeMap<>();
         for (int i = 0; i < history.size(); i++) {
             if (history.get(i).path("comment").asText().equals(layer)) {
-                byte[] blob = yard.stage.end(JsonBytes.read(
-                        yard.stage.client(yard.test), built.image().repository(), blobs.get(i + 1)));
+                byte[] blob = fixture.stage.end(JsonBytes.read(
+                        fixture.stage.client(fixture.test), built.image().repository(), blobs.get(i + 1)));
                 TarArchiveInputStream tar =
                         new TarArchiveInputStream(new GZIPInputStream(new ByteArrayInputStream(blob)));
                 for (TarArchiveEntry each = tar.getNextEntry(); each != null; each = tar.getNextEntry()) {
-                    entries.put(each.getName(), shown(each));
+                    entries.put(each.getName(), describe(each));
                 }
             }
         }
         return entries;
     }
 
-    private static String shown(TarArchiveEntry entry) {
+    private static String describe(TarArchiveEntry entry) {
         return entry.isSymbolicLink()
                 ? "-> " + entry.getLinkName()
                 : Integer.toOctalString(entry.getMode() & 07777) + " " + entry.getLongUserId() + ":"

@@ -78,7 +78,7 @@ class RealBuildTest {
     }
 
     @Test
-    void whatIsBuiltIsWhatSkopeoReadsAndBuildingItAgainSendsNothing() throws Exception {
+    void skopeoReadsTheBuiltImagesAndARebuildUploadsNothing() throws Exception {
         push(upstream, "library/jre", "17");
         workspace
                 .with("bases/java/start.sh", "#!/bin/sh\nexec java\n")
@@ -88,13 +88,13 @@ class RealBuildTest {
         BuiltImage base = end(base());
         BuiltImage app = end(app());
 
-        assertThat(seen("base/java:released")).isEqualTo(digest(base));
-        assertThat(seen("shop/cart:1.0")).isEqualTo(digest(app));
+        assertThat(skopeoDigest("base/java:released")).isEqualTo(digest(base));
+        assertThat(skopeoDigest("shop/cart:1.0")).isEqualTo(digest(app));
         assertThat(app.kept()).as("layers of the base are mounted, not sent").isPositive();
         for (Platform platform : PLATFORMS) {
             assertConfiguration(platform.architecture(), digest(base));
         }
-        assertCopyIsWhole(app);
+        assertCopyIsComplete(app);
 
         BuiltImage again = end(app());
         assertThat(end(base()).uploaded()).isZero();
@@ -119,7 +119,7 @@ class RealBuildTest {
     }
 
     /** skopeo verifies the digest of everything that it copies. Its copy is then compared with the built manifests. */
-    private void assertCopyIsWhole(BuiltImage app) throws Exception {
+    private void assertCopyIsComplete(BuiltImage app) throws Exception {
         Path copy = folder.resolve("copy");
         test.skopeo(
                 "skopeo",
@@ -142,7 +142,7 @@ class RealBuildTest {
         }
     }
 
-    private String seen(String image) throws Exception {
+    private String skopeoDigest(String image) throws Exception {
         return skopeo("inspect", "--format={{.Digest}}", "amd64", image).strip();
     }
 
@@ -173,7 +173,7 @@ class RealBuildTest {
               - {from: start.sh, to: /opt/start.sh, executable: true}
             """.formatted(hub.host());
         return new BaseImageBuild(
-                        bench(),
+                        context(),
                         new ImageDestination(own, test.host(), ""),
                         new BaseImageBuild.Request(
                                 "java",
@@ -186,7 +186,7 @@ class RealBuildTest {
 
     private CompletableFuture<BuiltImage> app() {
         return new AppImageBuild(
-                        bench(),
+                        context(),
                         new ImageDestination(own, test.host(), "shop"),
                         new AppImageBuild.Request(
                                 "cart",
@@ -205,7 +205,7 @@ class RealBuildTest {
                 .build();
     }
 
-    private BuildContext bench() {
+    private BuildContext context() {
         return new BuildContext(
                 image -> Optional.of(new ImageLocation(image.registry().equals(hub.host()) ? upstream : own, image)),
                 new FileTrees(),

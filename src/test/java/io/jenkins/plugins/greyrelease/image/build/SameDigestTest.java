@@ -38,22 +38,22 @@ class SameDigestTest {
           - {from: opt, to: /opt, executable: true}
         """;
 
-    private static final Map<String, String> PROMISED = new LinkedHashMap<>();
+    private static final Map<String, String> EXPECTED = new LinkedHashMap<>();
 
     static {
-        PROMISED.put("base", "sha256:ffab803c4bbd79642620c436cf13eb1cb24b8da6233d5f787c16e7264b049134");
-        PROMISED.put("jar", "sha256:36a4c14f94ee2e5e58cb6ec83f0fea8bb376d1463c9527a61afaf5c73a21de31");
-        PROMISED.put("war", "sha256:9de69e5bc408470ebf8ce622432499444c5fb6a4ad17b4d1e5040c6dab143e75");
-        PROMISED.put("tar", "sha256:0c6e942447ed2fdaef501b2a2050c64bdfacb803b565a402ce1e49ab7bd9b599");
-        PROMISED.put("folder", "sha256:aeadd865f5108d7dfb254113c419fca08946afd697d6357ebc8ad66ea30fbeb7");
+        EXPECTED.put("base", "sha256:ffab803c4bbd79642620c436cf13eb1cb24b8da6233d5f787c16e7264b049134");
+        EXPECTED.put("jar", "sha256:36a4c14f94ee2e5e58cb6ec83f0fea8bb376d1463c9527a61afaf5c73a21de31");
+        EXPECTED.put("war", "sha256:9de69e5bc408470ebf8ce622432499444c5fb6a4ad17b4d1e5040c6dab143e75");
+        EXPECTED.put("tar", "sha256:0c6e942447ed2fdaef501b2a2050c64bdfacb803b565a402ce1e49ab7bd9b599");
+        EXPECTED.put("folder", "sha256:aeadd865f5108d7dfb254113c419fca08946afd697d6357ebc8ad66ea30fbeb7");
     }
 
     @TempDir
     private Path temp;
 
     @Test
-    void everyKindOfInputGivesTheDigestThatWasPromised() throws IOException {
-        assertThat(digests(temp, false)).isEqualTo(PROMISED);
+    void everyKindOfInputGivesItsPinnedDigest() throws IOException {
+        assertThat(digests(temp, false)).isEqualTo(EXPECTED);
     }
 
     /**
@@ -61,7 +61,7 @@ class SameDigestTest {
      * order.
      */
     @Test
-    void neitherLanguageNorTimeZoneNorPermissionsNorOrderOfFilesMatter() throws IOException, InterruptedException {
+    void digestsDoNotDependOnLocaleTimeZoneUmaskOrFileOrder() throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of("sh", "-c", "umask 077; exec \"$@\"", "sh"));
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(List.of("-Xmx200m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Duser.language=tr"));
@@ -69,16 +69,16 @@ class SameDigestTest {
                 List.of("-Duser.country=TR", "-Duser.timezone=Pacific/Kiritimati", "-Dfile.encoding=ISO-8859-9"));
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), SameDigestTest.class.getName()));
         command.add(temp.toString());
-        File said = temp.resolve("said").toFile();
+        File output = temp.resolve("said").toFile();
         Process other = new ProcessBuilder(command)
                 .redirectErrorStream(true)
-                .redirectOutput(said)
+                .redirectOutput(output)
                 .start();
         assertThat(other.waitFor(LastResort.MINUTES, TimeUnit.MINUTES)).isTrue();
 
-        assertThat(said)
+        assertThat(output)
                 .content()
-                .contains(PROMISED.entrySet().stream()
+                .contains(EXPECTED.entrySet().stream()
                         .map(each -> each.getKey() + "=" + each.getValue())
                         .toList());
         assertThat(other.exitValue()).isZero();
@@ -91,7 +91,7 @@ class SameDigestTest {
     }
 
     private static Map<String, String> digests(Path root, boolean backwards) throws IOException {
-        Yard yard = new Yard(root);
+        Yard fixture = new Yard(root);
         Map<String, String> files = new TreeMap<>();
         for (String name : List.of("I", "a", "i/I.txt", "b/deep/er", "z")) {
             files.put("bases/java/opt/" + name, "#!/bin/sh\n# " + name + "\n".repeat(300));
@@ -99,20 +99,20 @@ class SameDigestTest {
         }
         List<String> order = new ArrayList<>(files.keySet());
         order.sort(backwards ? (a, b) -> b.compareTo(a) : String::compareTo);
-        order.forEach(name -> yard.workspace.with(name, files.get(name)));
-        yard.workspace.zip("cart.jar", Folder.springBoot("v1"));
+        order.forEach(name -> fixture.workspace.with(name, files.get(name)));
+        fixture.workspace.zip("cart.jar", Folder.springBoot("v1"));
         Map<String, String> war = new LinkedHashMap<>();
         war.put("index.jsp", "<%= 1 %>");
         war.put("WEB-INF/classes/Cart.class", "code");
         war.put("WEB-INF/lib/jackson-2.19.jar", "jackson");
-        yard.workspace.zip("cart.war", war);
-        yard.workspace.bytes("cart.tar", tar());
+        fixture.workspace.zip("cart.war", war);
+        fixture.workspace.bytes("cart.tar", tar());
 
         Map<String, String> digests = new LinkedHashMap<>();
-        digests.put("base", digest(yard.stage.end(yard.base(DEFINITION, "1", true))));
+        digests.put("base", digest(fixture.stage.end(fixture.base(DEFINITION, "1", true))));
         for (String artifact : List.of("cart.jar", "cart.war", "cart.tar", "dist")) {
-            BuiltImage app = yard.stage.end(
-                    yard.app(Yard.content(artifact), artifact, Platform.of("linux/amd64"), Platform.of("linux/arm64")));
+            BuiltImage app = fixture.stage.end(fixture.app(
+                    Yard.content(artifact), artifact, Platform.of("linux/amd64"), Platform.of("linux/arm64")));
             digests.put(artifact.equals("dist") ? "folder" : artifact.substring(5), digest(app));
         }
         return digests;

@@ -27,7 +27,7 @@ final class Yard {
     final StandInRegistry hub = stage.add("hub");
     final Folder workspace;
     final List<String> log = new ArrayList<>();
-    final BuildCancellation halt = new BuildCancellation();
+    final BuildCancellation cancellation = new BuildCancellation();
 
     Yard(Path workspace) {
         this.workspace = new Folder(workspace);
@@ -42,13 +42,13 @@ final class Yard {
         return registries;
     }
 
-    BuildContext bench() {
+    BuildContext context() {
         return new BuildContext(
                 image -> registries().reach(image).map(registry -> new ImageLocation(registry, image)),
                 registries().trees(),
                 order -> LocalLayers.ofCheckout(workspace.path(""), order, stage.time, log::add),
                 log::add,
-                halt);
+                cancellation);
     }
 
     ImageDestination destination(String registry) {
@@ -57,7 +57,7 @@ final class Yard {
 
     CompletableFuture<BuiltImage> base(String definition, String tag, boolean release) {
         return new BaseImageBuild(
-                        bench(),
+                        context(),
                         destination("test"),
                         new BaseImageBuild.Request(
                                 "java",
@@ -73,17 +73,17 @@ final class Yard {
     }
 
     CompletableFuture<BuiltImage> app(
-            AppImageBuild.Stands stands, AppImageBuild.Content content, String tag, Platform... platforms) {
-        return app("cart", stands, content, tag, platforms);
+            AppImageBuild.Stands base, AppImageBuild.Content content, String tag, Platform... platforms) {
+        return app("cart", base, content, tag, platforms);
     }
 
     CompletableFuture<BuiltImage> app(
-            String app, AppImageBuild.Stands stands, AppImageBuild.Content content, String tag, Platform... platforms) {
+            String app, AppImageBuild.Stands base, AppImageBuild.Content content, String tag, Platform... platforms) {
         return new AppImageBuild(
-                        bench(),
+                        context(),
                         destination("test/shop"),
                         new AppImageBuild.Request(
-                                app, tag, stands, content, List.of(platforms), new TreeMap<>(), SourceOrigin.UNKNOWN))
+                                app, tag, base, content, List.of(platforms), new TreeMap<>(), SourceOrigin.UNKNOWN))
                 .build();
     }
 

@@ -51,7 +51,7 @@ class CheckoutTest {
     }
 
     @Test
-    void aFolderBelowACheckoutTellsWhereItCameFromAndWhenThatWasCommitted() throws IOException {
+    void subdirectoryOfACheckoutHasItsRemoteRevisionAndCommitTime() throws IOException {
         checkout("https://git.example/shop/cart.git");
         Files.createDirectories(temp.resolve("shop/target/classes"));
         Checkout expected = new Checkout("https://git.example/shop/cart.git", ID, TIME, "");
@@ -61,7 +61,7 @@ class CheckoutTest {
     }
 
     @Test
-    void tellsTheBranchThatIsCheckedOut() throws IOException {
+    void returnsTheCheckedOutBranch() throws IOException {
         checkout("https://git.example/shop/cart.git");
         file("shop/.git/HEAD", "ref: refs/heads/release/2.0\n");
         assertThat(Checkout.branch(temp.resolve("shop"))).contains("release/2.0");
@@ -71,7 +71,7 @@ class CheckoutTest {
     }
 
     @Test
-    void noCredentialsOfTheAddressAreTold() throws IOException {
+    void credentialsAreRemovedFromTheRemoteUrl() throws IOException {
         checkout("https://ci:s3cret@git.example/shop/cart.git?access_token=s3cret");
         assertThat(of("shop").source()).isEqualTo("https://git.example/shop/cart.git");
         for (String address : List.of(
@@ -86,7 +86,7 @@ class CheckoutTest {
     }
 
     @Test
-    void aBranchThatIsOnlyInTheListOfPackedOnesIsFound() throws IOException {
+    void branchInPackedRefsIsFound() throws IOException {
         checkout("x");
         Files.delete(temp.resolve("shop/.git/refs/heads/main"));
         file(
@@ -107,7 +107,7 @@ class CheckoutTest {
     }
 
     @Test
-    void whatCannotBeReadIsSaidAndTheRestIsTold() throws IOException {
+    void unreadablePartIsReportedAndTheRestIsReturned() throws IOException {
         checkout("https://git.example/x");
         Files.delete(temp.resolve("shop/.git/objects/01/" + ID.substring(2)));
         Checkout without = of("shop");
@@ -120,7 +120,7 @@ class CheckoutTest {
     }
 
     @Test
-    void aDifferenceMadeOfItsBaseAndBytesOfItsOwn() throws IOException {
+    void deltaCombinesBaseRangesAndLiteralBytes() throws IOException {
         byte[] base = "abcdef".getBytes(StandardCharsets.UTF_8);
         byte[] delta = {6, 4, (byte) 0x91, 3, 2, 2, 'x', 'y'};
         assertThat(Delta.apply(base, delta)).asString().isEqualTo("dexy");
@@ -130,8 +130,8 @@ class CheckoutTest {
     }
 
     @Test
-    void gitItselfAgreesAboutPacksDifferencesAlternatesAndShallowClones() throws Exception {
-        assumeTrue(Git.isThere(), "git is not installed: what it writes into packs is not tried");
+    void resultsMatchGitForPacksDeltasAlternatesAndShallowClones() throws Exception {
+        assumeTrue(Git.isInstalled(), "git is not installed: what it writes into packs is not tried");
         Path shop = Files.createDirectory(temp.resolve("origin"));
         Git.run(shop, "init", "-q");
         String message = "one message that is so long that packs keep differences to it ".repeat(40);
@@ -159,9 +159,9 @@ class CheckoutTest {
         Git.run(temp, "clone", "-q", "--shared", "origin", "shared");
         Git.run(temp, "clone", "-q", "--depth", "1", "file://" + shop, "shallow");
         for (String clone : List.of("shared", "shallow")) {
-            Checkout told = of(clone);
-            assertThat(told.problem()).isEmpty();
-            assertThat(told.revision() + " " + told.committed().getEpochSecond())
+            Checkout checkout = of(clone);
+            assertThat(checkout.problem()).isEmpty();
+            assertThat(checkout.revision() + " " + checkout.committed().getEpochSecond())
                     .isEqualTo(commits.get(0));
         }
     }

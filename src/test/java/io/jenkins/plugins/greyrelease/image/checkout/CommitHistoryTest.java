@@ -22,7 +22,7 @@ class CommitHistoryTest {
 
     /** Creates the commits a and b on main, f on a branch from a, and their merge m. */
     private Path shop() throws Exception {
-        assumeTrue(Git.isThere(), "git is not installed: what it writes is not tried");
+        assumeTrue(Git.isInstalled(), "git is not installed: what it writes is not tried");
         Path shop = Files.createDirectory(temp.resolve("shop"));
         Git.run(shop, "init", "-q", "-b", "main");
         Git.run(shop, "remote", "add", "origin", "https://ci:secret@git.example/shop.git");
@@ -60,7 +60,7 @@ class CommitHistoryTest {
     }
 
     @Test
-    void theCommitsSinceAnotherAreThoseThatGitNames() throws Exception {
+    void commitsSinceARevisionMatchGitRevList() throws Exception {
         Path shop = shop();
         CommitHistory history = only(shop);
         assertThat(history.source()).isEqualTo("https://git.example/shop.git");
@@ -83,7 +83,7 @@ class CommitHistoryTest {
     }
 
     @Test
-    void gitsFilesTellTheSameAsGit() throws Exception {
+    void readingObjectFilesMatchesTheGitCommand() throws Exception {
         Path shop = shop();
         GitFolder git = GitFolder.of(shop).orElseThrow();
         String head = id(shop, "main");
@@ -98,7 +98,7 @@ class CommitHistoryTest {
     }
 
     @Test
-    void aShallowCloneSaysThatItIsCutOff() throws Exception {
+    void shallowCloneIsReportedAsTruncated() throws Exception {
         Path shop = shop();
         Git.run(temp, "clone", "-q", "--depth", "2", "file://" + shop, "shallow");
         GitFolder git = GitFolder.of(temp.resolve("shallow")).orElseThrow();
@@ -107,11 +107,11 @@ class CommitHistoryTest {
         assertThat(GitLog.fromFiles(git.objects(), history.head(), 10))
                 .containsExactlyInAnyOrderElementsOf(history.commits());
         assertThat(history.has(id(shop, "main~2"))).isFalse();
-        assertThat(history.cut()).contains("is shallow and has only 3 commits");
+        assertThat(history.truncationReason()).contains("is shallow and has only 3 commits");
     }
 
     @Test
-    void checkoutsInFoldersOfAWorkspaceAreFoundAndThatAroundItIsNot() throws Exception {
+    void findsCheckoutsInSubdirectoriesButNotAnEnclosingCheckout() throws Exception {
         Path shop = shop();
         Files.createDirectories(temp.resolve("work/src"));
         Files.move(shop, temp.resolve("work/src/shop"));
@@ -121,7 +121,7 @@ class CommitHistoryTest {
     }
 
     @Test
-    void whatIsNoRepositorySaysWhy() throws IOException {
+    void invalidRepositoryReportsAProblem() throws IOException {
         Files.createDirectories(temp.resolve(".git"));
         Files.writeString(temp.resolve(".git/HEAD"), "nonsense\n");
         assertThat(only(temp).problem()).contains("is neither a commit nor the name of a branch");

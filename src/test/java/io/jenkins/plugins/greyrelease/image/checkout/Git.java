@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 public final class Git {
     private Git() {}
 
-    public static boolean isThere() {
+    public static boolean isInstalled() {
         try {
             return new ProcessBuilder("git", "--version").start().waitFor() == 0;
         } catch (IOException | InterruptedException e) {
@@ -23,16 +23,16 @@ public final class Git {
     }
 
     /** Returns the command's output; fails the test if the command fails. */
-    public static String run(Path folder, String... words) throws Exception {
+    public static String run(Path folder, String... arguments) throws Exception {
         List<String> command = new ArrayList<>(List.of("git", "-c", "user.name=A", "-c", "user.email=a@b"));
-        command.addAll(List.of(words));
+        command.addAll(List.of(arguments));
         Process process = new ProcessBuilder(command)
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
                 .start();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor(LastResort.MINUTES, TimeUnit.MINUTES)).isTrue();
-        assertThat(process.exitValue()).as(said).isZero();
-        return said;
+        assertThat(process.exitValue()).as(output).isZero();
+        return output;
     }
 }

@@ -19,7 +19,7 @@ class CopyPlanTest {
     private static final List<String> NAMES = List.of("test", "prod", "gd9", "bj1", "sh2", "hk", "sg");
 
     @Test
-    void aDestinationGetsTheImageFromItsUpstreamWhereThatGetsItToo() {
+    void destinationCopiesFromItsUpstreamIfThatIsADestination() {
         Map<String, String> upstreams = Map.of("prod", "test", "gd9", "prod", "bj1", "prod");
         assertThat(CopyPlan.of("test", List.of("gd9", "prod", "bj1"), upstreams).links())
                 .containsExactly(new Link("test", "prod", 1), new Link("prod", "gd9", 2), new Link("prod", "bj1", 2));
@@ -28,27 +28,27 @@ class CopyPlanTest {
     }
 
     @Test
-    void anUpstreamBetweenThatIsNotWantedIsPassedOver() {
+    void upstreamThatIsNotADestinationIsSkipped() {
         Map<String, String> upstreams = Map.of("hk", "bj1", "bj1", "gd9", "gd9", "test");
         assertThat(CopyPlan.of("test", List.of("hk", "gd9"), upstreams).links())
                 .containsExactly(new Link("test", "gd9", 1), new Link("gd9", "hk", 2));
     }
 
     @Test
-    void theSourceAmongTheDestinationsAndOneNamedTwiceNeedNoLink() {
+    void sourceAndDuplicateDestinationsGetNoLink() {
         assertThat(CopyPlan.of("test", List.of("gd9", "test", "gd9"), Map.of()).links())
                 .containsExactly(new Link("test", "gd9", 1));
     }
 
     @Test
-    void upstreamsInACircleAreNotFollowed() {
-        Map<String, String> circle = Map.of("gd9", "bj1", "bj1", "gd9", "hk", "gd9");
-        assertThat(CopyPlan.of("test", List.of("gd9", "bj1", "hk"), circle).links())
+    void cyclicUpstreamsAreNotFollowed() {
+        Map<String, String> cycle = Map.of("gd9", "bj1", "bj1", "gd9", "hk", "gd9");
+        assertThat(CopyPlan.of("test", List.of("gd9", "bj1", "hk"), cycle).links())
                 .containsExactly(new Link("test", "gd9", 1), new Link("test", "bj1", 1), new Link("gd9", "hk", 2));
     }
 
     @Property(tries = 300)
-    void everyDestinationHasOneLinkFromARegistryThatHasTheImageByThen(
+    void everyDestinationHasOneLinkFromALowerTier(
             @ForAll("destinations") List<String> destinations, @ForAll("upstreams") Map<String, String> upstreams) {
         CopyPlan plan = CopyPlan.of("test", destinations, upstreams);
         Set<String> wanted = new HashSet<>(destinations);
@@ -63,7 +63,7 @@ class CopyPlanTest {
     }
 
     @Property(tries = 300)
-    void aDirectUpstreamThatHasTheImageIsTheOneItComesFrom(
+    void directUpstreamIsUsedIfItHasTheImage(
             @ForAll("destinations") List<String> destinations, @ForAll("upstreams") Map<String, String> upstreams) {
         CopyPlan plan = CopyPlan.of("test", destinations, upstreams);
         for (Link link : plan.links()) {

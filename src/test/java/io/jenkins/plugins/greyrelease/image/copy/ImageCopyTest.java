@@ -26,7 +26,7 @@ class ImageCopyTest {
     private final StandInRegistry gd9 = stage.add("gd9");
     private final SampleImage image = SampleImage.index("cart", List.of("amd64", "arm64"), 2_500, 400);
     private final Digest digest = Digest.of(image.digest());
-    private final List<CopyProgress> told = new ArrayList<>();
+    private final List<CopyProgress> reported = new ArrayList<>();
 
     ImageCopyTest() {
         test.put(REPO, "1.0", image);
@@ -37,14 +37,14 @@ class ImageCopyTest {
     }
 
     private CompletableFuture<CopyResult> start(CopyTask task) {
-        return new ImageCopy(stage.client(test), stage.client(gd9), stage.time, 2).copy(task, told::add);
+        return new ImageCopy(stage.client(test), stage.client(gd9), stage.time, 2).copy(task, reported::add);
     }
 
     private CopyTask tagged() {
         return new CopyTask(REPO, digest, List.of("1.0"), List.of(), true);
     }
 
-    private ImageVerification proof(StandInRegistry registry) {
+    private ImageVerification verify(StandInRegistry registry) {
         return stage.end(ImageVerification.of(stage.client(registry), REPO, digest));
     }
 
@@ -55,22 +55,22 @@ class ImageCopyTest {
         assertThat(copied.bytes()).isEqualTo(image.size());
         assertThat(copied.sent()).isEqualTo(6);
         assertThat(copied.manifests()).isEqualTo(4);
-        assertThat(proof(gd9)).isEqualTo(new ImageVerification(digest, List.of()));
+        assertThat(verify(gd9)).isEqualTo(new ImageVerification(digest, List.of()));
     }
 
     @Test
     void progressGoesUpToTheTotalWithARate() {
         copy(tagged());
-        CopyProgress last = told.get(told.size() - 1);
+        CopyProgress last = reported.get(reported.size() - 1);
         assertThat(last.bytes()).isEqualTo(image.size()).isEqualTo(last.total());
         assertThat(last.rate()).isPositive();
-        assertThat(told).extracting(CopyProgress::bytes).isSorted();
+        assertThat(reported).extracting(CopyProgress::bytes).isSorted();
         assertThat(new CopyProgress(12_000_000, 40_000_000, Duration.ofMillis(4_800)))
                 .hasToString("12.0 of 40.0 MB, 2.5 MB/s");
     }
 
     @Test
-    void whatIsThereCostsNoBytes() {
+    void existingContentIsNotTransferred() {
         copy(tagged());
         stage.net.traffic().reset();
         CopyResult again = copy(tagged());
@@ -82,7 +82,7 @@ class ImageCopyTest {
     }
 
     @Test
-    void aCopyThatDiedGoesOnWhenItIsRunAgain() {
+    void interruptedCopyResumesWhenRunAgain() {
         CompletableFuture<CopyResult> first = start(tagged());
         stage.time.runUntil(
                 () -> gd9.blobs(REPO).size() == 3, stage.time.elapsed().plusSeconds(60));
@@ -94,7 +94,7 @@ class ImageCopyTest {
         CopyResult second = copy(tagged());
         assertThat(second.present()).isGreaterThanOrEqualTo(3);
         assertThat(stage.traffic(gd9).up()).isEqualTo(second.bytes()).isLessThan(image.size());
-        assertThat(proof(gd9).missing()).isEmpty();
+        assertThat(verify(gd9).missing()).isEmpty();
     }
 
     @Test
@@ -104,7 +104,7 @@ class ImageCopyTest {
         assertThat(copied.mounted()).isEqualTo(6);
         assertThat(copied.bytes()).isZero();
         assertThat(stage.traffic(gd9).up()).isZero();
-        assertThat(proof(gd9).missing()).isEmpty();
+        assertThat(verify(gd9).missing()).isEmpty();
     }
 
     @Test
@@ -115,7 +115,7 @@ class ImageCopyTest {
         CopyResult copied = copy(new CopyTask(REPO, digest, List.of(), List.of("base/java"), false));
         assertThat(copied.mounted()).isZero();
         assertThat(copied.bytes()).isEqualTo(image.size());
-        assertThat(proof(gd9).missing()).isEmpty();
+        assertThat(verify(gd9).missing()).isEmpty();
     }
 
     @Test
@@ -130,11 +130,11 @@ class ImageCopyTest {
                 .hasMessageEndingWith("push the image again with all its platforms");
         assertThat(gd9.digest(REPO, "1.0")).isEmpty();
         assertThat(gd9.blobs(REPO)).isEmpty();
-        assertThat(proof(test).missing()).containsExactly("its image for linux/arm64 (" + arm + ")");
+        assertThat(verify(test).missing()).containsExactly("its image for linux/arm64 (" + arm + ")");
     }
 
     @Test
-    void signaturesGoWithTheImage() {
+    void signaturesAreCopiedWithTheImage() {
         test.put(REPO, SampleImage.signatureTag(image.digest()), SampleImage.signature(image.digest()));
         copy(tagged());
         assertThat(stage.end(stage.client(gd9).referrers(REPO, digest)))
@@ -143,11 +143,11 @@ class ImageCopyTest {
     }
 
     @Test
-    void aRegistryThatShowsAnImageWhoseBlobsAreGoneHasItNot() {
+    void verificationReportsMissingBlobsAndImages() {
         copy(tagged());
         String layer = Digest.sha256(image.blobs().get(1)).toString();
         gd9.lose(REPO, layer);
-        assertThat(proof(gd9).missing()).containsExactly("blob " + layer);
+        assertThat(verify(gd9).missing()).containsExactly("blob " + layer);
         Digest unknown = Digest.sha256(new byte[] {1});
         assertThat(stage.end(ImageVerification.of(stage.client(gd9), REPO, unknown))
                         .missing())
@@ -155,12 +155,12 @@ class ImageCopyTest {
     }
 
     @Test
-    void everyBlobGoesOnceOverEachLinkOfTwoTiersAndASecondRunCostsNothing() {
+    void eachBlobCrossesEachLinkOnceAndARerunTransfersNothing() {
         List<String> names = List.of("gd9", "bj1", "sh2", "hk", "sg");
         Map<String, String> upstreams = Map.of("bj1", "gd9", "sh2", "gd9", "hk", "gd9");
         names.stream().skip(1).forEach(stage::add);
         CopyPlan plan = CopyPlan.of("test", names, upstreams);
-        assertThat(spread(plan)).allMatch(each -> each instanceof CopyOutcome.Done);
+        assertThat(runPlan(plan)).allMatch(each -> each instanceof CopyOutcome.Done);
         for (String name : names) {
             long children = plan.links().stream()
                     .filter(link -> link.from().equals(name))
@@ -170,52 +170,52 @@ class ImageCopyTest {
         }
         assertThat(stage.traffic(test).down()).isEqualTo(2 * image.size());
         stage.net.traffic().reset();
-        assertThat(spread(plan)).allMatch(each -> each instanceof CopyOutcome.Done);
+        assertThat(runPlan(plan)).allMatch(each -> each instanceof CopyOutcome.Done);
         assertThat(stage.net.traffic().amounts().values())
                 .allMatch(each -> each.up() == 0 && each.down() == 0 && each.mounted() == 0);
     }
 
     @Test
-    void aDestinationThatFailsTakesThoseBehindItAlongAndNoOthers() {
+    void failedDestinationSkipsOnlyItsDownstreamRegistries() {
         List.of("bj1", "sh2", "hk").forEach(stage::add);
         gd9.faults().quota("shop", 1_000);
         List<CopyOutcome<CopyResult>> outcomes =
-                spread(CopyPlan.of("test", List.of("gd9", "bj1", "sh2", "hk"), Map.of("bj1", "gd9", "hk", "bj1")));
+                runPlan(CopyPlan.of("test", List.of("gd9", "bj1", "sh2", "hk"), Map.of("bj1", "gd9", "hk", "bj1")));
         assertThat(outcomes).hasSize(4);
         assertThat(of(outcomes, "gd9"))
-                .isInstanceOfSatisfying(CopyOutcome.Failed.class, failed -> assertThat(failed.why())
+                .isInstanceOfSatisfying(CopyOutcome.Failed.class, failed -> assertThat(failed.reason())
                         .contains("raise its quota"));
         assertThat(of(outcomes, "sh2")).isInstanceOf(CopyOutcome.Done.class);
         assertThat(of(outcomes, "bj1"))
-                .isInstanceOfSatisfying(CopyOutcome.NotTried.class, skipped -> assertThat(skipped.because())
+                .isInstanceOfSatisfying(CopyOutcome.NotTried.class, skipped -> assertThat(skipped.failedUpstream())
                         .isEqualTo("gd9"));
         assertThat(of(outcomes, "hk"))
-                .isInstanceOfSatisfying(CopyOutcome.NotTried.class, skipped -> assertThat(skipped.because())
+                .isInstanceOfSatisfying(CopyOutcome.NotTried.class, skipped -> assertThat(skipped.failedUpstream())
                         .isEqualTo("gd9"));
     }
 
     @Test
-    void noMoreLinksThanAllowedAreDoneAtOnce() {
-        List<CompletableFuture<String>> begun = new ArrayList<>();
+    void concurrentLinksAreLimited() {
+        List<CompletableFuture<String>> started = new ArrayList<>();
         CopyPlan plan = CopyPlan.of("test", List.of("a", "b", "c"), Map.of());
         CompletableFuture<List<CopyOutcome<String>>> all = new CopyPlanRunner<String>(plan, 2, link -> {
-                    begun.add(new CompletableFuture<>());
-                    return begun.get(begun.size() - 1);
+                    started.add(new CompletableFuture<>());
+                    return started.get(started.size() - 1);
                 })
                 .run();
-        assertThat(begun).hasSize(2);
-        begun.get(1).complete("second");
-        assertThat(begun).hasSize(3);
-        begun.get(0).complete("first");
-        begun.get(2).completeExceptionally(new IllegalStateException("no"));
+        assertThat(started).hasSize(2);
+        started.get(1).complete("second");
+        assertThat(started).hasSize(3);
+        started.get(0).complete("first");
+        started.get(2).completeExceptionally(new IllegalStateException("no"));
         assertThat(all.join()).extracting(each -> each.link().to()).containsExactly("a", "b", "c");
         assertThat(all.join().get(2)).isInstanceOf(CopyOutcome.Failed.class);
     }
 
-    private List<CopyOutcome<CopyResult>> spread(CopyPlan plan) {
+    private List<CopyOutcome<CopyResult>> runPlan(CopyPlan plan) {
         return stage.end(new CopyPlanRunner<>(
                         plan, 3, link -> new ImageCopy(registry(link.from()), registry(link.to()), stage.time, 2)
-                                .copy(tagged(), told::add))
+                                .copy(tagged(), reported::add))
                 .run());
     }
 
@@ -232,7 +232,7 @@ class ImageCopyTest {
 
     /** Distribution, registry/storage/ocimanifesthandler.go: only non-distributable layers may be missing. */
     @Test
-    void layersThatAreElsewhereTooAreCopiedUnlessTheyAreOfTheKindForThat() {
+    void layersWithUrlsAreCopiedUnlessNonDistributable() {
         SampleImage one = SampleImage.of("one", 100);
         SampleImage.Part part = one.manifests().get(0);
         String text = new String(part.content(), StandardCharsets.UTF_8);

@@ -16,31 +16,31 @@ class SignatureSearchTest {
     private static final String REPO = "shop/cart";
 
     private final Stage stage = new Stage();
-    private final StandInRegistry there = stage.add("test");
+    private final StandInRegistry registry = stage.add("test");
     private final SampleImage image = SampleImage.of("one", 100);
     private final Digest digest = Digest.of(image.digest());
     private final Digest other = Digest.of(SampleImage.of("other", 100).digest());
 
     @BeforeEach
     void put() {
-        there.put(REPO, "1.0", image);
+        registry.put(REPO, "1.0", image);
     }
 
     private boolean signed() {
-        return stage.end(SignatureSearch.of(stage.client(there), REPO, digest));
+        return stage.end(SignatureSearch.of(stage.client(registry), REPO, digest));
     }
 
     private void refer(String artifactType, String layerType, byte[] layer) {
-        there.put(REPO, Signed.referrer(digest, artifactType, layerType, layer));
+        registry.put(REPO, Signed.referrer(digest, artifactType, layerType, layer));
     }
 
     @Test
-    void anImageOfWhichNobodyKnowsAnythingIsNotSigned() {
+    void imageWithoutReferrersIsNotSigned() {
         assertThat(signed()).isFalse();
     }
 
     @Test
-    void aBundleOfCosignIsASignatureAndAnAttestationIsNone() {
+    void cosignBundleIsASignatureButAnAttestationIsNot() {
         refer(Signed.BUNDLE, Signed.BUNDLE, Signed.bundle(digest, Signed.PROVENANCE));
         assertThat(signed()).isFalse();
         refer(Signed.BUNDLE, Signed.BUNDLE, Signed.bundle(digest, Signed.BY_COSIGN));
@@ -48,16 +48,16 @@ class SignatureSearchTest {
     }
 
     @Test
-    void theSignatureOfAnotherImageIsNoneOfThisOne() {
+    void signatureOfAnotherImageDoesNotCount() {
         refer(Signed.BUNDLE, Signed.BUNDLE, Signed.bundle(other, Signed.BY_COSIGN));
-        there.put(REPO, SampleImage.signatureTag(image.digest()), SampleImage.signature(other.toString()));
+        registry.put(REPO, SampleImage.signatureTag(image.digest()), SampleImage.signature(other.toString()));
         assertThat(signed()).isFalse();
-        there.put(REPO, SampleImage.signatureTag(image.digest()), SampleImage.signature(image.digest()));
+        registry.put(REPO, SampleImage.signatureTag(image.digest()), SampleImage.signature(image.digest()));
         assertThat(signed()).isTrue();
     }
 
     @Test
-    void notationsEnvelopesAreRead() {
+    void notationEnvelopeCountsOnlyForItsImage() {
         String notary = "application/vnd.cncf.notary.signature";
         refer(notary, "application/jose+json", jws(other));
         refer(notary, "application/cose", cose(other));
@@ -67,7 +67,7 @@ class SignatureSearchTest {
     }
 
     @Test
-    void notationsJsonEnvelopeIsRead() {
+    void notationJwsEnvelopeIsRead() {
         refer("application/vnd.cncf.notary.signature", "application/jose+json", jws(digest));
         assertThat(signed()).isTrue();
     }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class DockerfileTest {
 
     @Test
-    void theBaseIsThatOfTheLastStageThroughAllThatItStandsOn() {
+    void baseOfTheLastStageIsResolvedThroughEarlierStages() {
         Dockerfile file = read("""
             ARG PHP=8.3
             FROM --platform=$BUILDPLATFORM golang:1.25 AS tools
@@ -26,7 +26,7 @@ class DockerfileTest {
     }
 
     @Test
-    void imagesThatFilesAreTakenFromCountToo() {
+    void copyFromAndMountImagesAreIncluded() {
         Dockerfile file = read("""
             FROM scratch
             COPY --chown=1 --from=harbor.example/tools/jre:17 /opt /opt
@@ -37,7 +37,7 @@ class DockerfileTest {
     }
 
     @Test
-    void argumentsHaveTheirDefaults() {
+    void argDefaultsAreSubstituted() {
         Dockerfile file = read("""
             ARG REGISTRY="harbor.example"
             ARG NAME TAG=1
@@ -47,7 +47,7 @@ class DockerfileTest {
     }
 
     @Test
-    void linesGoOnAndTextsOfScriptsAreNoInstructions() {
+    void continuationLinesAndHeredocsAreNotInstructions() {
         Dockerfile file = read("""
             FROM \\
             # which one
@@ -62,13 +62,13 @@ class DockerfileTest {
     }
 
     @Test
-    void anotherEscapeCharacterIsKnown() {
+    void escapeDirectiveIsSupported() {
         assertThat(read("# escape=`\nFROM `\n  alpine:3\nCOPY a C:\\\nRUN x\n").images())
                 .containsKey("alpine:3");
     }
 
     @Test
-    void nobodyElseReadsTheFile() {
+    void syntaxDirectiveIsCommentedOut() {
         Dockerfile file = read("# syntax=docker/dockerfile:1\nFROM alpine:3\n");
         assertThat(file.text())
                 .doesNotContain("\n# syntax")
@@ -78,7 +78,7 @@ class DockerfileTest {
     }
 
     @Test
-    void everythingThatIsWrongWithItsImagesIsSaidWithItsLine() {
+    void allImageErrorsAreReportedWithTheirLines() {
         assertThatThrownBy(() -> read("ARG BASE\nFROM $BASE\nFROM Alpine:3:4\nCOPY --from=a:b:c /x /y\n"))
                 .isInstanceOf(BuildFailure.class)
                 .hasMessageContainingAll(

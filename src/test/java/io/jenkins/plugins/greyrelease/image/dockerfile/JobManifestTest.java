@@ -20,13 +20,13 @@ import org.junit.jupiter.api.Test;
  * inputs.
  */
 class JobManifestTest {
-    private final byte[] context = bytes(2 * JobObjects.PIECE + 17);
+    private final byte[] context = bytes(2 * JobObjects.CHUNK_SIZE + 17);
     private final BuildOrder order = Orders.order("shop/bases#7", context);
     private final JobObjects objects = new JobObjects(order);
     private final Job job = made(new JobManifest(order).job());
 
     @Test
-    void theSameOrderIsTheSameJobAndAnyOtherIsAnother() {
+    void jobNameIsDeterminedByTheBuildInputs() {
         assertThat(order.name()).matches("grey-build-[0-9a-f]{20}");
         assertThat(Orders.order("shop/bases#7", context.clone()).name()).isEqualTo(order.name());
         assertThat(Orders.order("shop/bases#8", context).name()).isNotEqualTo(order.name());
@@ -34,7 +34,7 @@ class JobManifestTest {
     }
 
     @Test
-    void itRunsOnceWithinItsMeansAndGoesByItself() {
+    void jobRunsOnceWithResourceLimitsAndATtl() {
         PodSpec pod = job.getSpec().getTemplate().getSpec();
         assertThat(job.getSpec().getSuspend()).isTrue();
         assertThat(job.getSpec().getBackoffLimit()).isZero();
@@ -54,7 +54,7 @@ class JobManifestTest {
     }
 
     @Test
-    void theBuilderIsToldWhatMakesTheImageTheSameEachTime() {
+    void builderArgumentsMakeTheImageReproducible() {
         assertThat(new JobManifest(order).arguments())
                 .contains(
                         "--opt=build-arg:SOURCE_DATE_EPOCH=1700000000",
@@ -68,13 +68,13 @@ class JobManifestTest {
     }
 
     @Test
-    void theContextTravelsInPiecesThatAConfigMapHolds() {
+    void contextIsSplitIntoConfigMapSizedChunks() {
         List<ConfigMap> pieces = objects.context(job);
         ByteArrayOutputStream whole = new ByteArrayOutputStream();
         for (ConfigMap piece : pieces) {
             byte[] part = Base64.getDecoder()
                     .decode(piece.getBinaryData().values().iterator().next());
-            assertThat(part.length).isLessThanOrEqualTo(JobObjects.PIECE);
+            assertThat(part.length).isLessThanOrEqualTo(JobObjects.CHUNK_SIZE);
             whole.writeBytes(part);
         }
         assertThat(whole.toByteArray()).isEqualTo(context);
@@ -91,7 +91,7 @@ class JobManifestTest {
     }
 
     @Test
-    void theBuilderKnowsHowToReachTheRegistries() {
+    void builderConfigurationHasTheRegistrySettings() {
         ConfigMap settings = objects.settings(job);
         assertThat(settings.getData())
                 .containsEntry("Dockerfile", "FROM php:8\nCOPY . /srv\n")
@@ -119,7 +119,7 @@ class JobManifestTest {
     }
 
     @Test
-    void everythingGoesWithTheJob() {
+    void allObjectsAreOwnedByTheJob() {
         List<OwnerReference> owners =
                 new java.util.ArrayList<>(objects.settings(job).getMetadata().getOwnerReferences());
         owners.addAll(objects.secret(job).getMetadata().getOwnerReferences());

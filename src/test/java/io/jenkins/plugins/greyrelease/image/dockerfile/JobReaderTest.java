@@ -23,15 +23,15 @@ import org.junit.jupiter.api.Test;
  * not produce.
  */
 class JobReaderTest {
-    private final JobReader reader = new JobReader(Orders.WHERE);
+    private final JobReader reader = new JobReader(Orders.SPEC);
 
     @Test
-    void aNewJobWaitsForNothingInParticular() {
+    void newJobWaitsWithoutAReason() {
         assertThat(reader.read(job(null, null), List.of(), List.of())).isEqualTo(new Waits("", Hope.YES));
     }
 
     @Test
-    void aNamespaceThatIsTooStrictIsNotWaitedFor() {
+    void podSecurityViolationIsPermanent() {
         JobState state = reader.read(
                 job(null, null),
                 List.of(),
@@ -41,26 +41,27 @@ class JobReaderTest {
                                 + " seccompProfile")));
         assertThat(state).isInstanceOfSatisfying(Waits.class, waits -> {
             assertThat(waits.hope()).isEqualTo(Hope.NO);
-            assertThat(waits.why())
+            assertThat(waits.reason())
                     .contains("label namespace image-builds pod-security.kubernetes.io/enforce=privileged", "baseline");
         });
     }
 
     @Test
-    void anImageThatIsNoneIsNotWaitedForAndOneThatCannotBePulledBriefly() {
+    void invalidImageIsPermanentAndPullFailureIsAwaitedBriefly() {
         assertThat(waits(waiting("InvalidImageName", "couldn't parse image name"))
                         .hope())
                 .isEqualTo(Hope.NO);
         Waits pull = waits(waiting("ImagePullBackOff", "429 too many requests"));
         assertThat(pull.hope()).isEqualTo(Hope.BRIEFLY);
-        assertThat(pull.why()).contains("harbor.example/tools/buildkit:rootless cannot be pulled (429", "'pullSecret'");
+        assertThat(pull.reason())
+                .contains("harbor.example/tools/buildkit:rootless cannot be pulled (429", "'pullSecret'");
         assertThat(waits(waiting("CreateContainerConfigError", "secret \"x\" not found"))
-                        .why())
+                        .reason())
                 .isEqualTo("CreateContainerConfigError: secret \"x\" not found");
     }
 
     @Test
-    void whatCannotBeMountedIsNamed() {
+    void failedMountIsReported() {
         JobState state = reader.read(
                 job(null, null),
                 List.of(pod(waiting("ContainerCreating", null), null)),
@@ -71,7 +72,7 @@ class JobReaderTest {
     }
 
     @Test
-    void aContainerThatHasEndedRunsUntilItsJobSaysWhatThatMeans() {
+    void terminatedContainerCountsAsRunningUntilTheJobCompletes() {
         assertThat(reader.read(job(null, null), List.of(pod(ended(0, "Completed", "sha256:1"), null)), List.of()))
                 .isEqualTo(new Runs("pod"));
         assertThat(reader.read(
@@ -87,7 +88,7 @@ class JobReaderTest {
     }
 
     @Test
-    void theCauseOfAFailureIsSaid() {
+    void causeOfAFailureIsReported() {
         assertThat(failure("BackoffLimitExceeded", pod(ended(1, "Error", null), null)))
                 .contains("exit code 1; its last lines say why");
         assertThat(failure("BackoffLimitExceeded", pod(ended(137, "Error", null), null)))

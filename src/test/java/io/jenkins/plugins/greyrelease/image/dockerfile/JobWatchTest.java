@@ -22,7 +22,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class JobWatchTest implements JobWatch.Listener {
-    private static final String NAMESPACE = Orders.WHERE.namespace();
+    private static final String NAMESPACE = Orders.SPEC.namespace();
 
     private final VirtualTime time = new VirtualTime();
     private final ApiServer server = new ApiServer("build-a", time, new SplittableRandom(1));
@@ -58,21 +58,21 @@ class JobWatchTest implements JobWatch.Listener {
         ClusterSpec spec = new ClusterSpec(
                 "build-a", "", new TreeMap<>(), List.of(), Optional.empty(), ClusterSpec.Simulate.DEFAULT);
         return new BuildCluster(
-                new FleetMember(spec, counting), Orders.WHERE, Registries.NONE, time, length -> "zzzz", "run");
+                new FleetMember(spec, counting), Orders.SPEC, Registries.NONE, time, length -> "zzzz", "run");
     }
 
     @Override
-    public void stands(JobState now) {
+    public void onState(JobState now) {
         state = now;
     }
 
     @Override
-    public void gone() {
+    public void onDeleted() {
         throw new AssertionError("the Job still exists");
     }
 
     @Override
-    public void trouble(KubeException cause) {
+    public void onError(KubeException cause) {
         throw cause;
     }
 }

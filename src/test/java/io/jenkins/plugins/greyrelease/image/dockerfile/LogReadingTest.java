@@ -18,18 +18,18 @@ class LogReadingTest {
     private static final Instant START = Instant.parse("2026-05-04T10:00:01Z");
 
     @Test
-    void whatCameBeforeTheCutIsNotReadTwice() {
+    void linesBeforeAnInterruptionAreNotRepeated() {
         LogReading reading = new LogReading();
-        assertThat(reading.begin()).isEmpty();
+        assertThat(reading.start()).isEmpty();
         assertThat(read(reading, "2 a", "5 b", "5 c")).containsExactly("a", "b", "c");
-        assertThat(reading.begin()).contains(START.plusMillis(500));
+        assertThat(reading.start()).contains(START.plusMillis(500));
         assertThat(read(reading, "2 a", "5 b", "5 c", "5 d", "9 e")).containsExactly("d", "e");
-        reading.begin();
+        reading.start();
         assertThat(read(reading, "5 b", "5 c", "5 d", "9 e", "9 f")).containsExactly("f");
     }
 
     @Property(tries = 200)
-    void everyLineIsReadOnceHoweverOftenItIsCut(
+    void everyLineIsReadOnceDespiteInterruptions(
             @ForAll @Size(max = 30) List<@IntRange(max = 3) Integer> steps,
             @ForAll @Size(max = 6) List<@IntRange(max = 30) Integer> cuts) {
         List<String> lines = new ArrayList<>();
@@ -53,7 +53,7 @@ class LogReadingTest {
 
     /** Like the API server, starts at the beginning of the second. */
     private static List<String> piece(LogReading reading, List<String> lines, int until) {
-        Instant from = reading.begin()
+        Instant from = reading.start()
                 .map(at -> at.truncatedTo(java.time.temporal.ChronoUnit.SECONDS))
                 .orElse(Instant.MIN);
         return read(
@@ -64,14 +64,14 @@ class LogReadingTest {
     }
 
     private static List<String> read(LogReading reading, String... lines) {
-        List<String> fresh = new ArrayList<>();
+        List<String> newLines = new ArrayList<>();
         for (String line : lines) {
             String text = line.substring(line.indexOf(' ') + 1);
             if (reading.isNew(at(line), text)) {
-                fresh.add(text);
+                newLines.add(text);
             }
         }
-        return fresh;
+        return newLines;
     }
 
     /** The number at the start of a line is in tenths of a second. */

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 
 /** Sample build inputs for tests. */
 final class Orders {
-    static final BuildsSpec WHERE = new BuildsSpec(
+    static final BuildsSpec SPEC = new BuildsSpec(
             "build-a",
             "image-builds",
             "harbor.example/tools/buildkit:rootless",
@@ -27,13 +27,13 @@ final class Orders {
     private Orders() {}
 
     static BuildOrder order(String run, byte[] context) {
-        return order(run, context, WHERE);
+        return order(run, context, SPEC);
     }
 
-    static BuildOrder order(String run, byte[] context, BuildsSpec where) {
+    static BuildOrder order(String run, byte[] context, BuildsSpec spec) {
         return new BuildOrder(
                 run,
-                where,
+                spec,
                 Dockerfile.read("Dockerfile", "FROM php:8\nCOPY . /srv\n"),
                 context,
                 ImageRef.of("harbor.example/base/php:8.1"),

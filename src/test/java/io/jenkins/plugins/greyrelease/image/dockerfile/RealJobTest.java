@@ -26,14 +26,14 @@ import org.junit.jupiter.api.Test;
 class RealJobTest {
 
     @Test
-    void aRealApiServerTakesAllOfItStartsItAndClearsItAway() {
+    void realClusterAcceptsStartsAndDeletesTheJob() {
         List<Throwable> errors = new ArrayList<>();
         try (RealClusters real = new RealClusters();
                 LiveScheduler scheduler = new LiveScheduler(1, errors::add)) {
             String name = real.names().get(0);
             String namespace = real.namespace("builds", List.of(name));
             Cluster cluster = real.cluster(name);
-            BuildsSpec where = new BuildsSpec(
+            BuildsSpec spec = new BuildsSpec(
                     name,
                     namespace,
                     "harbor.example/tools/buildkit:rootless",
@@ -44,10 +44,10 @@ class RealJobTest {
                     "256Mi",
                     Duration.ofMinutes(5),
                     Optional.empty());
-            BuildOrder order = Orders.order("real#1", new byte[2 * JobObjects.PIECE + 1], where);
+            BuildOrder order = Orders.order("real#1", new byte[2 * JobObjects.CHUNK_SIZE + 1], spec);
             BuildCluster buildCluster = new BuildCluster(
                     new FleetMember(ClusterSpec.simulated(name), cluster),
-                    where,
+                    spec,
                     Registries.NONE,
                     scheduler,
                     length -> "a".repeat(length),
@@ -55,14 +55,14 @@ class RealJobTest {
             JobMaker maker = new JobMaker(buildCluster, order, () -> true);
 
             Job job = maker.create().join();
-            maker.furnish(job).join();
+            maker.provision(job).join();
             // Repeat the calls, as after a restart.
-            maker.create().thenCompose(maker::furnish).join();
+            maker.create().thenCompose(maker::provision).join();
             real.until("its pod to run", () -> pods(cluster, namespace, order).stream()
                     .anyMatch(pod -> "Running".equals(pod.getStatus().getPhase())));
             assertThat(all(cluster, Kind.CONFIG_MAP, namespace, order)).isEqualTo(4);
             assertThat(all(cluster, Kind.SECRET, namespace, order)).isEqualTo(1);
-            JobState state = new JobReader(where)
+            JobState state = new JobReader(spec)
                     .read(maker.find().join().orElseThrow(), pods(cluster, namespace, order), List.of());
             assertThat(state).isInstanceOf(JobState.Runs.class);
 

@@ -31,7 +31,7 @@ class BesideJibTest {
     private Path temp;
 
     @Test
-    void onlyLinksAndWhatCanBeRunDiffer() throws IOException {
+    void onlyLinksAndExecutableBitsDiffer() throws IOException {
         Folder workspace = new Folder(temp.resolve("workspace"))
                 .with("dist/index.js", "x")
                 .with("dist/说明/" + "long".repeat(40), "x")

@@ -53,7 +53,7 @@ class LayerMakerTest {
     }
 
     @Test
-    void whenAndHowFilesWereCheckedOutMakesNoDifference() throws IOException {
+    void onlyTheExecutableBitOfAFileAffectsTheDigest() throws IOException {
         workspace.with("conf/a", "a").with("conf/b/c", "c");
         LayerFile once = only(make(part("conf", "/opt")));
         workspace
@@ -86,7 +86,7 @@ class LayerMakerTest {
     }
 
     @Test
-    void aJarBecomesLayersThatChangeSeldomAndOften() throws IOException {
+    void jarIsSplitIntoLayersByChangeFrequency() throws IOException {
         workspace.zip("cart.jar", Folder.springBoot("v1"));
         MadeLayers first = make(artifact("cart.jar"));
         assertThat(first.start().mainClass()).isEqualTo("org.springframework.boot.loader.launch.JarLauncher");
@@ -108,7 +108,7 @@ class LayerMakerTest {
     }
 
     @Test
-    void aTarKeepsWhichOfItsFilesCanBeRun() throws IOException {
+    void tarKeepsExecutableBits() throws IOException {
         try (var out = Files.newOutputStream(workspace.path("dist.tar.gz"));
                 TarArchiveOutputStream tar = new TarArchiveOutputStream(new GZIPOutputStream(out))) {
             TarArchiveEntry run = new TarArchiveEntry("bin/run");
@@ -128,7 +128,7 @@ class LayerMakerTest {
     }
 
     @Test
-    void filesThatLookLikeCredentialsAreRefusedAllTogetherByName() throws IOException {
+    void credentialFilesAreRejectedTogetherByName() throws IOException {
         workspace
                 .with("dist/.env", "PASSWORD=x")
                 .with("dist/.env.example", "PASSWORD=")
@@ -154,7 +154,7 @@ class LayerMakerTest {
     }
 
     @Test
-    void whatIsNamedGoesInAllTheSame() throws IOException {
+    void allowedOrExplicitlyListedCredentialFilesAreIncluded() throws IOException {
         workspace.with("dist/.env", "MODE=test").with("own/.env", "MODE=test");
         MadeLayers layers = LayerMaker.make(
                 temp.resolve("workspace"),
@@ -176,7 +176,7 @@ class LayerMakerTest {
     }
 
     @Test
-    void nothingOutsideOfTheWorkspaceGetsIn() throws IOException {
+    void filesOutsideTheWorkspaceAreNotIncluded() throws IOException {
         Path secret = Files.writeString(temp.resolve("secret"), "x");
         workspace.with("dist/a", "a").link("dist/out", secret).link("elsewhere", temp);
         MadeLayers made = make(artifact("dist"));
@@ -192,7 +192,7 @@ class LayerMakerTest {
     }
 
     @Test
-    void anArchiveThatClimbsOutIsNotUnpacked() throws IOException {
+    void archiveWithPathTraversalIsRejected() throws IOException {
         workspace.zip("evil.zip", Map.of("../../outside.txt", "x"));
         assertThatThrownBy(() -> make(artifact("evil.zip")))
                 .hasMessageContainingAll("evil.zip", "../../outside.txt", "leads out of the folder");
@@ -200,7 +200,7 @@ class LayerMakerTest {
     }
 
     @Test
-    void whatIsMissingOrNoArchiveIsNamed() throws IOException {
+    void missingOrInvalidArtifactIsReported() throws IOException {
         workspace.with("broken.jar", "no zip").with("app.rpm", "x");
         assertThatThrownBy(() -> make(artifact("target/cart.jar"))).hasMessage("target/cart.jar is not there");
         assertThatThrownBy(() -> make(artifact("broken.jar"))).hasMessageContaining("broken.jar: is no archive");
@@ -209,7 +209,7 @@ class LayerMakerTest {
 
     /** A command in {@code .bin} finds its package through the target of its link. */
     @Test
-    void linksStayLinks() throws IOException {
+    void symbolicLinksArePreserved() throws IOException {
         workspace
                 .runnable("dist/node_modules/hi/cli.js", "x")
                 .link("dist/node_modules/.bin/hi", Path.of("../hi/cli.js"))
@@ -221,7 +221,7 @@ class LayerMakerTest {
     }
 
     @Test
-    void archivesKeepLinksEmptyFoldersAndWhatCanBeRun() throws IOException {
+    void archivesKeepLinksEmptyDirectoriesAndExecutableBits() throws IOException {
         workspace.bytes(
                 "dist.tar",
                 new Layer()
@@ -251,7 +251,7 @@ class LayerMakerTest {
     }
 
     @Test
-    void settingsBesideASpringBootJarDoNotHideThoseInIt() throws IOException {
+    void springBootConfigurationDoesNotReplaceThePackagedFiles() throws IOException {
         workspace
                 .zip("cart.jar", Folder.springBoot("v1"))
                 .with("conf/application-prod.yml", "x")

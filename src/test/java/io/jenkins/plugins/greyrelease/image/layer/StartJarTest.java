@@ -39,7 +39,7 @@ class StartJarTest {
     }
 
     @Test
-    void whatJavaHeedsInJarsOnlyIsInASmallOne() throws IOException {
+    void jarOnlyAttributesGoIntoTheLauncherJar() throws IOException {
         Map<String, String> files = new LinkedHashMap<>();
         files.put(
                 "META-INF/MANIFEST.MF",
@@ -68,7 +68,7 @@ class StartJarTest {
     }
 
     @Test
-    void aPlainManifestTakesNone() throws IOException {
+    void plainManifestNeedsNoLauncherJar() throws IOException {
         workspace.zip("cart.jar", Map.of("META-INF/MANIFEST.MF", MANIFEST + "Multi-Release: true\r\n"));
         MadeLayers made = make("cart.jar");
         assertThat(made.start()).isEqualTo(new MadeLayers.Start("shop.Cart", false));

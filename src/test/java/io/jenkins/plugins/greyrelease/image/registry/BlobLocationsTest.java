@@ -13,7 +13,7 @@ class BlobLocationsTest {
     }
 
     @Test
-    void theLatestThreeAreKnownAndTheLatestIsTheFirst() {
+    void keepsTheLatestThreeRepositoriesNewestFirst() {
         for (String repository : new String[] {"a", "b", "c", "b", "d"}) {
             holders.add(digest(1), repository);
         }
@@ -24,7 +24,7 @@ class BlobLocationsTest {
     }
 
     @Test
-    void whatWasAskedForLongestAgoIsForgottenFirst() {
+    void leastRecentlyUsedBlobIsEvictedFirst() {
         holders.add(digest(0), "a");
         for (int i = 1; i <= 10_000; i++) {
             if (i == 5000) {

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 class BlobUploadTest {
     private static final byte[] CONTENT = new byte[250];
     private static final Descriptor BLOB = Descriptor.of("", Digest.sha256(CONTENT), CONTENT.length);
-    private static final String PLACE = "https://gd9.example/v2/shop/cart/blobs/uploads/1?_state=";
+    private static final String LOCATION = "https://gd9.example/v2/shop/cart/blobs/uploads/1?_state=";
 
     private final VirtualTime time = new VirtualTime();
     private final Script script = new Script(time);
@@ -55,33 +55,33 @@ class BlobUploadTest {
     }
 
     private List<String> ranges() {
-        return script.asked().stream()
+        return script.requests().stream()
                 .filter(each -> each.method().equals("PATCH"))
                 .map(each -> each.headers().firstValue("Content-Range").orElseThrow())
                 .toList();
     }
 
     @Test
-    void eachStepGoesToThePlaceThatTheLastOneNamed() {
-        script.answer(202, "", "Location", PLACE + "a")
-                .answer(202, "", "Location", PLACE + "b", "Range", "0-99")
-                .answer(202, "", "Location", PLACE + "c", "Range", "0-199")
-                .answer(202, "", "Location", PLACE + "d", "Range", "0-249")
+    void eachRequestUsesThePreviousLocation() {
+        script.answer(202, "", "Location", LOCATION + "a")
+                .answer(202, "", "Location", LOCATION + "b", "Range", "0-99")
+                .answer(202, "", "Location", LOCATION + "c", "Range", "0-199")
+                .answer(202, "", "Location", LOCATION + "d", "Range", "0-249")
                 .answer(201, "");
         assertThat(upload()).isCompleted();
         assertThat(script.addresses())
                 .containsExactly(
                         "POST https://gd9.example/v2/shop/cart/blobs/uploads/",
-                        "PATCH " + PLACE + "a",
-                        "PATCH " + PLACE + "b",
-                        "PATCH " + PLACE + "c",
-                        "PUT " + PLACE + "d&digest=" + BLOB.digest());
+                        "PATCH " + LOCATION + "a",
+                        "PATCH " + LOCATION + "b",
+                        "PATCH " + LOCATION + "c",
+                        "PUT " + LOCATION + "d&digest=" + BLOB.digest());
         assertThat(ranges()).containsExactly("0-99", "100-199", "200-249");
     }
 
     @Test
-    void aRegistryThatLosesSomeOfWhatItHadGetsItAgain() {
-        script.answer(202, "", "Location", PLACE)
+    void bytesLostByTheRegistryAreResent() {
+        script.answer(202, "", "Location", LOCATION)
                 .answer(202, "", "Range", "0-99")
                 .answer(202, "", "Range", "0-59")
                 .answer(202, "", "Range", "0-159")
@@ -93,8 +93,8 @@ class BlobUploadTest {
     }
 
     @Test
-    void aRegistryThatTakesOnlyPartOfAChunkGetsTheRest() {
-        script.answer(202, "", "Location", PLACE)
+    void restOfAPartlyAcceptedChunkIsResent() {
+        script.answer(202, "", "Location", LOCATION)
                 .answer(202, "", "Range", "0-39")
                 .answer(202, "", "Range", "0-99")
                 .answer(202, "", "Range", "0-199")
@@ -105,8 +105,8 @@ class BlobUploadTest {
     }
 
     @Test
-    void aRegistryThatIsElsewhereInTheUploadIsAskedWhere() {
-        script.answer(202, "", "Location", PLACE)
+    void offsetIsQueriedAfterARangeMismatch() {
+        script.answer(202, "", "Location", LOCATION)
                 .answer(202, "")
                 .answer(416, "")
                 .answer(204, "", "Range", "0-59")
@@ -118,8 +118,8 @@ class BlobUploadTest {
     }
 
     @Test
-    void whereTheEndIsNotAnsweredTheBlobIsLookedFor() {
-        script.answer(202, "", "Location", PLACE)
+    void blobIsCheckedIfTheFinalResponseIsLost() {
+        script.answer(202, "", "Location", LOCATION)
                 .answer(202, "")
                 .answer(202, "")
                 .answer(202, "")
@@ -130,57 +130,57 @@ class BlobUploadTest {
     }
 
     @Test
-    void theTokenDoesNotGoToAnotherHostThatTheUploadIsSentTo() {
+    void tokenIsNotSentToAnotherUploadHost() {
         script.answer(202, "", "Location", "https://store.example/1")
                 .answer(202, "")
                 .answer(202, "")
                 .answer(202, "")
                 .answer(201, "");
         assertThat(upload()).isCompleted();
-        HttpRequest patch = script.asked().get(1);
+        HttpRequest patch = script.requests().get(1);
         assertThat(patch.uri().getHost()).isEqualTo("store.example");
         assertThat(patch.headers().firstValue("Authorization")).isEmpty();
     }
 
     /** Distribution builds its URLs from the Host header, which omits the default port. */
     @Test
-    void theTokenGoesToTheRegistryWhetherItsUsualPortIsWrittenOrNot() {
-        script.answer(202, "", "Location", PLACE)
+    void tokenIsSentWithOrWithoutTheDefaultPort() {
+        script.answer(202, "", "Location", LOCATION)
                 .answer(202, "")
                 .answer(202, "")
                 .answer(202, "")
                 .answer(201, "");
         assertThat(upload(registry("https://gd9.example:443"))).isCompleted();
-        assertThat(script.asked())
+        assertThat(script.requests())
                 .allMatch(each -> each.headers().firstValue("Authorization").isPresent());
     }
 
     @Test
-    void aRegistryThatTakesNoChunksGetsWholeBlobsFromThenOn() {
-        script.answer(202, "", "Location", PLACE)
+    void rejectedChunkSwitchesToMonolithicUploads() {
+        script.answer(202, "", "Location", LOCATION)
                 .answer(416, "{\"errors\":[{\"message\":\"the request body is too large\"}]}")
-                .answer(202, "", "Location", PLACE)
+                .answer(202, "", "Location", LOCATION)
                 .answer(201, "")
-                .answer(202, "", "Location", PLACE)
+                .answer(202, "", "Location", LOCATION)
                 .answer(201, "");
         assertThat(upload()).isCompleted();
         assertThat(upload()).isCompleted();
-        assertThat(script.asked())
+        assertThat(script.requests())
                 .extracting(HttpRequest::method)
                 .containsExactly("POST", "PATCH", "POST", "PUT", "POST", "PUT");
         assertThat(arrived).containsExactly(250L, 250L);
-        assertThat(script.asked().get(3).bodyPublisher().orElseThrow().contentLength())
+        assertThat(script.requests().get(3).bodyPublisher().orElseThrow().contentLength())
                 .isEqualTo(250);
     }
 
     @Test
-    void aWholeBlobIsSentAgainAfterACutUnlessItIsThere() {
-        script.answer(202, "", "Location", PLACE)
+    void interruptedMonolithicUploadIsResentUnlessTheBlobExists() {
+        script.answer(202, "", "Location", LOCATION)
                 .answer(405, "")
-                .answer(202, "", "Location", PLACE)
+                .answer(202, "", "Location", LOCATION)
                 .failure(new IOException("reset"))
                 .answer(404, "")
-                .answer(202, "", "Location", PLACE)
+                .answer(202, "", "Location", LOCATION)
                 .failure(new IOException("reset"))
                 .answer(200, "");
         assertThat(upload()).isCompleted();
@@ -188,8 +188,8 @@ class BlobUploadTest {
     }
 
     @Test
-    void aRegistryThatWantsLargerChunksGetsThem() {
-        script.answer(202, "", "Location", PLACE, "OCI-Chunk-Min-Length", "200")
+    void minimumChunkLengthIsHonoured() {
+        script.answer(202, "", "Location", LOCATION, "OCI-Chunk-Min-Length", "200")
                 .answer(202, "")
                 .answer(202, "")
                 .answer(201, "");
@@ -198,8 +198,8 @@ class BlobUploadTest {
     }
 
     @Test
-    void anUploadThatComesToNothingAgainAndAgainIsGivenUp() {
-        script.answer(202, "", "Location", PLACE);
+    void uploadFailsAfterRepeatedAttemptsWithoutProgress() {
+        script.answer(202, "", "Location", LOCATION);
         for (int i = 0; i < 10; i++) {
             script.failure(new IOException("reset")).answer(204, "", "Range", "0-0");
         }
@@ -209,8 +209,8 @@ class BlobUploadTest {
     }
 
     @Test
-    void aProxyThatTakesNoChunksOfThatSizeIsSaid() {
-        script.answer(202, "", "Location", PLACE).answer(413, "<html>413 Request Entity Too Large</html>");
+    void proxySizeLimitIsReported() {
+        script.answer(202, "", "Location", LOCATION).answer(413, "<html>413 Request Entity Too Large</html>");
         CompletableFuture<Void> upload = upload();
         HttpFailure failure =
                 HttpFailure.in(upload.handle((done, thrown) -> thrown).join()).orElseThrow();

@@ -31,8 +31,8 @@ class DistributionRegistryTest {
     private static final String REPO = "shop/cart";
 
     private final Stage stage = new Stage();
-    private final StandInRegistry there = stage.add("test");
-    private final Registry registry = stage.client(there);
+    private final StandInRegistry server = stage.add("test");
+    private final Registry registry = stage.client(server);
     private final byte[] content = content(5_300);
     private final Digest digest = Digest.sha256(content);
     private final Descriptor blob = Descriptor.of("application/octet-stream", digest, content.length);
@@ -56,7 +56,7 @@ class DistributionRegistryTest {
     @Test
     void aTagIsResolvedToItsDigestWithoutReadingTheManifest() {
         SampleImage image = SampleImage.of("one", 100);
-        there.put(REPO, "1.0", image);
+        server.put(REPO, "1.0", image);
         Optional<Descriptor> found = stage.end(registry.resolve(REPO, "1.0"));
         assertThat(found).get().extracting(Descriptor::digest).hasToString(image.digest());
         assertThat(found.get().size()).isEqualTo(image.manifests().get(0).content().length);
@@ -67,7 +67,7 @@ class DistributionRegistryTest {
     @Test
     void aManifestIsReadAndWrittenByteForByte() {
         SampleImage image = SampleImage.index("two", List.of("amd64", "arm64"), 10);
-        there.put(REPO, "1.0", image);
+        server.put(REPO, "1.0", image);
         Manifest index = stage.end(registry.manifest(REPO, "1.0"));
         assertThat(index.digest()).hasToString(image.digest());
         assertThat(index.isIndex()).isTrue();
@@ -75,11 +75,11 @@ class DistributionRegistryTest {
                 .extracting(each -> each.platform().orElseThrow().toString())
                 .containsExactly("linux/amd64", "linux/arm64");
         stage.end(registry.put(REPO, "stable", index));
-        assertThat(there.digest(REPO, "stable")).contains(image.digest());
+        assertThat(server.digest(REPO, "stable")).contains(image.digest());
     }
 
     @Test
-    void aBlobIsReadInPiecesOfTheWantedSizeFromAnyPlace() {
+    void blobIsReadInChunksFromAnyOffset() {
         stage.end(upload());
         List<Integer> sizes = new ArrayList<>();
         BlobReader reader = stage.end(registry.blob(REPO, digest).open(1300));
@@ -96,7 +96,7 @@ class DistributionRegistryTest {
     }
 
     @Test
-    void aSlowLinkIsWaitedForAsLongAsBytesCome() {
+    void slowDownloadTimesOutOnlyIfItStalls() {
         byte[] large = content(700_000);
         Descriptor slow = Descriptor.of("", Digest.sha256(large), large.length);
         stage.end(registry.upload(REPO, slow, source(large), UploadListener.NONE));
@@ -105,7 +105,7 @@ class DistributionRegistryTest {
         stage.net.traffic().reset();
         BlobReader reader = stage.end(registry.blob(REPO, slow.digest()).open(0));
         assertThat(stage.end(reader.next(large.length)).remaining()).isEqualTo(large.length);
-        assertThat(stage.traffic(there).down()).isEqualTo(large.length);
+        assertThat(stage.traffic(server).down()).isEqualTo(large.length);
         // 87 s for one chunk exceeds the stall timeout.
         stage.net.speed("us", "test", new Speed(Duration.ofMillis(5), 3_000));
         BlobReader stalled = stage.end(registry.blob(REPO, slow.digest()).open(0));
@@ -113,32 +113,32 @@ class DistributionRegistryTest {
     }
 
     @Test
-    void aBlobIsUploadedInChunksAndItsProgressTold() {
+    void blobIsUploadedInChunksWithProgress() {
         List<Long> arrived = new ArrayList<>();
         stage.end(registry.upload(REPO, blob, source(content), arrived::add));
-        assertThat(there.blobs(REPO)).containsExactly(digest.toString());
+        assertThat(server.blobs(REPO)).containsExactly(digest.toString());
         assertThat(arrived).containsExactly(1000L, 1000L, 1000L, 1000L, 1000L, 300L);
-        assertThat(stage.traffic(there).up()).isEqualTo(content.length);
+        assertThat(stage.traffic(server).up()).isEqualTo(content.length);
         assertThat(stage.end(registry.has(REPO, digest))).isTrue();
     }
 
     @Test
-    void aSmallBlobGoesWithTheRequestThatEndsItsUpload() {
+    void smallBlobIsSentInTheFinalRequest() {
         byte[] small = content(700);
         Descriptor one = Descriptor.of("", Digest.sha256(small), small.length);
         stage.end(registry.has(REPO, one.digest()));
-        int before = stage.traffic(there).requests();
+        int before = stage.traffic(server).requests();
         stage.end(registry.upload(REPO, one, source(small), UploadListener.NONE));
         // One request each for the push token, the session and the blob.
-        assertThat(stage.traffic(there).requests() - before).isEqualTo(3);
-        assertThat(there.blobs(REPO)).containsExactly(one.digest().toString());
+        assertThat(stage.traffic(server).requests() - before).isEqualTo(3);
+        assertThat(server.blobs(REPO)).containsExactly(one.digest().toString());
     }
 
     @Test
-    void anEmptyBlobIsABlob() {
+    void emptyBlobIsUploaded() {
         Descriptor none = Descriptor.of("", Digest.sha256(new byte[0]), 0);
         stage.end(registry.upload(REPO, none, source(new byte[0]), UploadListener.NONE));
-        assertThat(there.blobs(REPO)).containsExactly(none.digest().toString());
+        assertThat(server.blobs(REPO)).containsExactly(none.digest().toString());
     }
 
     @Test
@@ -158,7 +158,7 @@ class DistributionRegistryTest {
     }
 
     @Test
-    void aSmallBlobThatWasCutGoesOnToo() {
+    void interruptedSmallBlobResumes() {
         byte[] small = content(700);
         Descriptor one = Descriptor.of("", Digest.sha256(small), small.length);
         for (boolean sessionLost : new boolean[] {false, true}) {
@@ -172,54 +172,55 @@ class DistributionRegistryTest {
     }
 
     @Test
-    void whereTheSessionIsGoneTooTheUploadBeginsAnew() {
-        there.faults().cutUpload(3, true);
+    void uploadRestartsIfTheSessionIsLost() {
+        server.faults().cutUpload(3, true);
         List<Long> arrived = new ArrayList<>();
         stage.end(registry.upload(REPO, blob, source(content), arrived::add));
-        assertThat(there.blobs(REPO)).containsExactly(digest.toString());
+        assertThat(server.blobs(REPO)).containsExactly(digest.toString());
         assertThat(arrived).containsExactly(1000L, 1000L, 1000L, -3000L, 1000L, 1000L, 1000L, 1000L, 1000L, 300L);
     }
 
     @Test
-    void otherBytesThanTheDigestSaysAreNeverFinished() {
+    void uploadWithAWrongDigestIsNeverCompleted() {
         byte[] damaged = content.clone();
         damaged[4000]++;
         HttpFailure failure = stage.failure(registry.upload(REPO, blob, source(damaged), UploadListener.NONE));
         assertThat(failure).hasMessageContaining("other bytes than its digest says");
         HttpFailure tooShort = stage.failure(registry.upload(REPO, blob, source(content(5_000)), UploadListener.NONE));
         assertThat(tooShort).hasMessageContaining("other bytes than its digest says");
-        assertThat(there.blobs(REPO)).isEmpty();
+        assertThat(server.blobs(REPO)).isEmpty();
     }
 
     @Test
-    void aBlobOfAnotherRepositoryIsMountedForNothing() {
+    void blobIsMountedWithoutUploadingBytes() {
         stage.end(upload());
         stage.net.traffic().reset();
         assertThat(stage.end(registry.mount("shop/other", digest, REPO))).isTrue();
-        assertThat(there.blobs("shop/other")).containsExactly(digest.toString());
-        assertThat(stage.traffic(there).up()).isZero();
-        there.faults().refuseMounts(true);
+        assertThat(server.blobs("shop/other")).containsExactly(digest.toString());
+        assertThat(stage.traffic(server).up()).isZero();
+        server.faults().refuseMounts(true);
         assertThat(stage.end(registry.mount("shop/third", digest, REPO))).isFalse();
     }
 
     @Test
     @Scenario("registry answers 401 after an hour")
     void aTokenThatIsNotGoodAnyMoreIsFetchedAnewInTheMiddleOfAnUpload() {
-        there.faults().tokenLife(Duration.ofHours(1));
+        server.faults().tokenLife(Duration.ofHours(1));
         stage.end(registry.has(REPO, digest));
         stage.end(registry.upload(REPO, blob, slow(Duration.ofMinutes(25)), UploadListener.NONE));
-        assertThat(there.blobs(REPO)).containsExactly(digest.toString());
+        assertThat(server.blobs(REPO)).containsExactly(digest.toString());
         assertThat(stage.time.elapsed()).isGreaterThan(Duration.ofMinutes(120));
-        assertThat(stage.traffic(there).up()).isEqualTo(content.length);
+        assertThat(stage.traffic(server).up()).isEqualTo(content.length);
     }
 
     /** A source that delays each chunk. */
     private BlobSource slow(Duration each) {
         return from -> source(content).open(from).thenApply(reader -> new BlobReader() {
             @Override
-            public CompletableFuture<ByteBuffer> next(int most) {
+            public CompletableFuture<ByteBuffer> next(int maxBytes) {
                 CompletableFuture<ByteBuffer> later = new CompletableFuture<>();
-                stage.time.after(each, () -> later.complete(reader.next(most).join()));
+                stage.time.after(
+                        each, () -> later.complete(reader.next(maxBytes).join()));
                 return later;
             }
 
@@ -231,23 +232,23 @@ class DistributionRegistryTest {
     }
 
     @Test
-    void aTokenIsNotBelievedToTheEndWhereTheRegistryForgetsItBefore() {
+    void tokenRejectedBeforeItsExpiryIsReplaced() {
         stage.end(registry.has(REPO, digest));
-        there.forgetTokens();
+        server.forgetTokens();
         assertThat(stage.end(registry.has(REPO, digest))).isFalse();
     }
 
     @Test
     @Scenario("registry quota")
     void aQuotaIsSaidAndNothingIsTriedAgain() {
-        there.faults().quota("shop", 2_000);
+        server.faults().quota("shop", 2_000);
         HttpFailure failure = stage.failure(upload());
         assertThat(failure.reason()).isEqualTo(Reason.QUOTA);
         assertThat(failure)
                 .hasMessageStartingWith("registry test: end the upload of blob " + digest + " of shop/cart: 403 DENIED")
                 .hasMessageContaining("upper limit of 2000 B")
                 .hasMessageEndingWith("make room in registry test, or raise its quota");
-        assertThat(stage.traffic(there).up()).isEqualTo(content.length);
+        assertThat(stage.traffic(server).up()).isEqualTo(content.length);
     }
 
     @Test
@@ -266,8 +267,8 @@ class DistributionRegistryTest {
     }
 
     @Test
-    void aWrongPasswordIsSaidWithoutThePassword() {
-        Registry wrong = stage.client(there, new ServiceLogin.Basic("robot$release", "not-the-secret"));
+    void wrongPasswordIsReportedWithoutThePassword() {
+        Registry wrong = stage.client(server, new ServiceLogin.Basic("robot$release", "not-the-secret"));
         HttpFailure failure = stage.failure(wrong.resolve(REPO, "1.0"));
         assertThat(failure.reason()).isEqualTo(Reason.UNAUTHORIZED);
         assertThat(failure)
@@ -277,35 +278,35 @@ class DistributionRegistryTest {
     }
 
     @Test
-    void whoIsNobodyIsToldToConfigureCredentials() {
+    void anonymousFailureAdvisesConfiguringCredentials() {
         HttpFailure failure =
-                stage.failure(stage.client(there, new ServiceLogin.Anonymous()).resolve(REPO, "1.0"));
+                stage.failure(stage.client(server, new ServiceLogin.Anonymous()).resolve(REPO, "1.0"));
         assertThat(failure)
                 .hasMessageEndingWith("configure credentials for registry test that may pull from shop/cart");
     }
 
     @Test
-    void aRegistryThatIsDownForAWhileIsWaitedFor() {
-        there.faults().cutUpload(2, false);
-        stage.time.after(Duration.ofMillis(30), () -> there.faults().down(true));
-        stage.time.after(Duration.ofSeconds(40), () -> there.faults().down(false));
+    void uploadSurvivesAShortOutage() {
+        server.faults().cutUpload(2, false);
+        stage.time.after(Duration.ofMillis(30), () -> server.faults().down(true));
+        stage.time.after(Duration.ofSeconds(40), () -> server.faults().down(false));
         stage.end(upload());
-        assertThat(there.blobs(REPO)).containsExactly(digest.toString());
+        assertThat(server.blobs(REPO)).containsExactly(digest.toString());
     }
 
     @Test
-    void aRegistryThatAsksForAPauseInTheMiddleOfAnUploadGetsIt() {
+    void retryAfterIsHonouredDuringAnUpload() {
         stage.time.after(
-                Duration.ofMillis(45), () -> there.faults().refuse(1, 429, Optional.of(Duration.ofSeconds(90))));
+                Duration.ofMillis(45), () -> server.faults().refuse(1, 429, Optional.of(Duration.ofSeconds(90))));
         stage.end(upload());
-        assertThat(there.blobs(REPO)).containsExactly(digest.toString());
+        assertThat(server.blobs(REPO)).containsExactly(digest.toString());
         assertThat(stage.time.elapsed()).isBetween(Duration.ofSeconds(90), Duration.ofSeconds(95));
-        assertThat(stage.traffic(there).up()).isEqualTo(content.length);
+        assertThat(stage.traffic(server).up()).isEqualTo(content.length);
     }
 
     @Test
-    void aRegistryThatStaysDownIsGivenUpAndSaid() {
-        there.faults().down(true);
+    void lastingOutageFailsTheUploadAsUnreachable() {
+        server.faults().down(true);
         HttpFailure failure = stage.failure(upload());
         assertThat(failure.reason()).isEqualTo(Reason.UNREACHABLE);
         assertThat(failure)
@@ -317,7 +318,7 @@ class DistributionRegistryTest {
     void allPagesOfTagsAreRead() {
         SampleImage image = SampleImage.of("one", 1);
         for (int i = 0; i < 2_500; i++) {
-            there.put(REPO, "t" + i, image);
+            server.put(REPO, "t" + i, image);
         }
         assertThat(stage.end(registry.tags(REPO))).hasSize(2_500).doesNotHaveDuplicates();
         assertThat(stage.end(registry.tags("shop/none"))).isEmpty();
@@ -326,10 +327,10 @@ class DistributionRegistryTest {
     @Test
     void signaturesAreFoundByTheirTag() {
         SampleImage image = SampleImage.of("one", 1);
-        there.put(REPO, "1.0", image);
+        server.put(REPO, "1.0", image);
         assertThat(stage.end(registry.referrers(REPO, Digest.of(image.digest()))))
                 .isEmpty();
-        there.put(REPO, SampleImage.signatureTag(image.digest()), SampleImage.signature(image.digest()));
+        server.put(REPO, SampleImage.signatureTag(image.digest()), SampleImage.signature(image.digest()));
         assertThat(stage.end(registry.referrers(REPO, Digest.of(image.digest()))))
                 .singleElement()
                 .matches(each -> each.tag().isPresent());

@@ -69,15 +69,15 @@ class KnownRegistriesTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("registries")
-    void anImageWithItsSignatureGoesThereAndBack(String name, Function<KnownRegistries, Known> of) {
-        Known there = of.apply(known);
-        Registry registry = client(there);
+    void signedImageIsCopiedToAndFromTheRegistry(String name, Function<KnownRegistries, Known> of) {
+        Known remote = of.apply(known);
+        Registry registry = client(remote);
         test.put(REPO, "1.0", image);
         test.put(REPO, Signed.referrer(digest, Signed.BUNDLE, Signed.BUNDLE, Signed.bundle(digest, Signed.BY_COSIGN)));
         CopyTask task = new CopyTask(REPO, digest, List.of("1.0"), List.of(), true);
 
         stage.end(new ImageCopy(stage.client(test), registry, stage.time, 2).copy(task, progress -> {}));
-        assertThat(there.there().digest(REPO, "1.0")).contains(image.digest());
+        assertThat(remote.registry().digest(REPO, "1.0")).contains(image.digest());
         assertThat(stage.end(ImageVerification.of(registry, REPO, digest)).missing())
                 .isEmpty();
         assertThat(stage.end(SignatureSearch.of(registry, REPO, digest))).isTrue();
@@ -92,22 +92,22 @@ class KnownRegistriesTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("registries")
-    void anUploadThatIsCutArrives(String name, Function<KnownRegistries, Known> of) {
-        Known there = of.apply(known);
+    void interruptedUploadCompletes(String name, Function<KnownRegistries, Known> of) {
+        Known remote = of.apply(known);
         test.put(REPO, "1.0", image);
-        there.there().faults().cutUpload(1, false);
+        remote.registry().faults().cutUpload(1, false);
         CopyTask task = CopyTask.of(REPO, digest);
 
-        stage.end(new ImageCopy(stage.client(test), client(there), stage.time, 1).copy(task, progress -> {}));
+        stage.end(new ImageCopy(stage.client(test), client(remote), stage.time, 1).copy(task, progress -> {}));
 
-        assertThat(there.there().digest(REPO, image.digest())).isPresent();
+        assertThat(remote.registry().digest(REPO, image.digest())).isPresent();
     }
 
     @Test
     void aCacheOfDockerHubIsReadWithAndWithoutLibrary() {
-        Known there = known.harborCache();
-        there.there().put("hub/library/nginx", "1.0", image);
-        Registry registry = client(there);
+        Known remote = known.harborCache();
+        remote.registry().put("hub/library/nginx", "1.0", image);
+        Registry registry = client(remote);
 
         for (String repository : List.of("hub/nginx", "hub/library/nginx")) {
             assertThat(stage.end(registry.resolve(repository, "1.0"))).isPresent();

@@ -48,10 +48,10 @@ class LiveRegistriesTest {
     private final Queue<Throwable> errors = new ConcurrentLinkedQueue<>();
     private final LiveScheduler scheduler = new LiveScheduler(2, errors::add);
     private final ServedRegistries served = new ServedRegistries(new SimulatedNetwork(scheduler));
-    private final AtomicInteger underWay = new AtomicInteger();
-    private final AtomicInteger most = new AtomicInteger();
-    private final CountDownLatch full = new CountDownLatch(LiveRegistries.UPLOADS);
-    private final CompletableFuture<Void> goOn = new CompletableFuture<>();
+    private final AtomicInteger inProgress = new AtomicInteger();
+    private final AtomicInteger maxInProgress = new AtomicInteger();
+    private final CountDownLatch full = new CountDownLatch(LiveRegistries.MAX_UPLOADS);
+    private final CompletableFuture<Void> proceed = new CompletableFuture<>();
 
     @AfterEach
     void stop() {
@@ -69,19 +69,19 @@ class LiveRegistriesTest {
         byte[] content = ("blob " + number).getBytes(StandardCharsets.UTF_8);
         BlobSource bytes = new StreamSource(() -> new ByteArrayInputStream(content), Runnable::run);
         BlobSource source = from -> {
-            most.accumulateAndGet(underWay.incrementAndGet(), Math::max);
+            maxInProgress.accumulateAndGet(inProgress.incrementAndGet(), Math::max);
             full.countDown();
-            return goOn.thenCompose(open -> bytes.open(from));
+            return proceed.thenCompose(open -> bytes.open(from));
         };
         return registry.upload("shop/cart", Descriptor.of("", Digest.sha256(content), content.length), source, sent -> {
             if (sent > 0) {
-                underWay.decrementAndGet();
+                inProgress.decrementAndGet();
             }
         });
     }
 
     @Test
-    void somebodyElseIsAskedForByTheIdOfTheirCredentials() {
+    void otherCredentialsAreSelectedByTheirId() {
         VirtualTime time = new VirtualTime();
         LiveRegistries live = new LiveRegistries(
                 HttpClient::newBuilder,
@@ -98,13 +98,13 @@ class LiveRegistriesTest {
     }
 
     @Test
-    void aWholeBlobGoesOverARealConnection() throws Exception {
+    void monolithicUploadWorksOverARealConnection() throws Exception {
         StandInRegistry google = served.add("google")
                 .open()
                 .as((call, usual) -> call.method().equals("PATCH")
-                        ? HttpReply.refusal(405, "UNSUPPORTED", "unsupported")
+                        ? HttpReply.error(405, "UNSUPPORTED", "unsupported")
                         : usual.get());
-        byte[] content = new byte[2 * DistributionRegistry.USUAL_CHUNK + 5];
+        byte[] content = new byte[2 * DistributionRegistry.DEFAULT_CHUNK_SIZE + 5];
         new Random(3).nextBytes(content);
         Descriptor blob = Descriptor.of("", Digest.sha256(content), content.length);
         RegistrySpec spec =
@@ -133,7 +133,7 @@ class LiveRegistriesTest {
      */
     @ParameterizedTest
     @ValueSource(strings = {"https://docker.io", "https://registry-1.docker.io/", "https://index.docker.io/v1/"})
-    void dockerHubIsAskedWhereItAnswersWithTheLoginThatItIsGiven(String url) {
+    void dockerHubAliasesUseTheRealHostAndTheConfiguredCredentials(String url) {
         VirtualTime time = new VirtualTime();
         Script script = new Script(time).answer(404, "");
         LiveRegistries live = new LiveRegistries(
@@ -146,33 +146,34 @@ class LiveRegistriesTest {
         time.runUntil(found::isDone, time.elapsed().plusSeconds(60));
 
         assertThat(script.addresses()).containsExactly("HEAD https://registry-1.docker.io/v2/shop/cart/manifests/1");
-        assertThat(script.asked().get(0).headers().firstValue("Authorization")).contains("Bearer of-hub");
+        assertThat(script.requests().get(0).headers().firstValue("Authorization"))
+                .contains("Bearer of-hub");
     }
 
     @Test
-    void twoRunsShareOneLimitOfWhatIsSentAtOnce() throws Exception {
+    void twoRunsShareOneUploadLimit() throws Exception {
         List<RegistrySpec> specs = List.of(serve("test"), serve("gd9"));
         LiveRegistries live = new LiveRegistries(
                 HttpClient::newBuilder, spec -> new ServiceLogin.Anonymous(), scheduler, new RandomIds());
         List<CompletableFuture<Void>> uploads = new ArrayList<>();
-        for (int i = 0; i < LiveRegistries.UPLOADS; i++) {
+        for (int i = 0; i < LiveRegistries.MAX_UPLOADS; i++) {
             for (Registries.Member member : live.of(specs, "").all()) {
                 uploads.add(upload(member.registry(), i));
             }
         }
         assertThat(full.await(LastResort.MINUTES, TimeUnit.MINUTES)).isTrue();
-        goOn.complete(null);
+        proceed.complete(null);
         CompletableFuture.allOf(uploads.toArray(CompletableFuture[]::new)).get(LastResort.MINUTES, TimeUnit.MINUTES);
 
-        assertThat(most).hasValue(LiveRegistries.UPLOADS);
-        assertThat(underWay).hasValue(0);
+        assertThat(maxInProgress).hasValue(LiveRegistries.MAX_UPLOADS);
+        assertThat(inProgress).hasValue(0);
     }
 
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             value = {"200 | inside words", "403 | {\"message\": \"inside words\"}"})
-    void whatOthersAnswerIsNotToldWhereTheAuthorOfAnImageSendsUs(int status, String answer) {
+    void responsesOfOtherHostsAreNotQuotedForAnUnconfiguredRegistry(int status, String answer) {
         VirtualTime time = new VirtualTime();
         Script script = new Script(time)
                 .answer(401, "", "WWW-Authenticate", "Bearer realm=\"https://inside.example/admin\"")

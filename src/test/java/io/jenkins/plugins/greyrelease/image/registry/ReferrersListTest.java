@@ -27,8 +27,8 @@ class ReferrersListTest {
     private static final String REPO = "shop/cart";
 
     private final Stage stage = new Stage();
-    private final StandInRegistry there = stage.add("gd9");
-    private final Registry registry = stage.client(there);
+    private final StandInRegistry server = stage.add("gd9");
+    private final Registry registry = stage.client(server);
     private final SampleImage image = SampleImage.of("one", 100);
     private final Digest digest = Digest.of(image.digest());
     private final SampleImage signature = refers(Signed.BY_COSIGN);
@@ -45,12 +45,12 @@ class ReferrersListTest {
     }
 
     @Test
-    void whereThereIsNoReferrersApiCopiesAreListedUnderATag() {
+    void withoutAReferrersApiReferrersAreListedUnderATag() {
         StandInRegistry test = stage.add("test");
         test.put(REPO, "1.0", image);
         test.put(REPO, signature);
         test.put(REPO, provenance);
-        there.as(KnownRegistries.DISTRIBUTION);
+        server.as(KnownRegistries.DISTRIBUTION);
         CopyTask task = new CopyTask(REPO, digest, List.of("1.0"), List.of(), true);
         ImageCopy copy = new ImageCopy(stage.client(test), registry, stage.time, 2);
 
@@ -65,35 +65,35 @@ class ReferrersListTest {
     }
 
     @Test
-    void fromARegistryWithoutReferrersApiTheyGoToOneThatHasIt() {
-        StandInRegistry old = stage.add("old").as(KnownRegistries.DISTRIBUTION);
-        old.put(REPO, "1.0", image);
-        old.put(REPO, signature);
-        stage.end(stage.client(old).put(REPO, signature.digest(), manifest(signature)));
+    void referrersAreCopiedFromAFallbackTagToTheReferrersApi() {
+        StandInRegistry legacy = stage.add("old").as(KnownRegistries.DISTRIBUTION);
+        legacy.put(REPO, "1.0", image);
+        legacy.put(REPO, signature);
+        stage.end(stage.client(legacy).put(REPO, signature.digest(), manifest(signature)));
         CopyTask task = new CopyTask(REPO, digest, List.of("1.0"), List.of(), true);
 
-        stage.end(new ImageCopy(stage.client(old), registry, stage.time, 2).copy(task, progress -> {}));
+        stage.end(new ImageCopy(stage.client(legacy), registry, stage.time, 2).copy(task, progress -> {}));
 
         assertThat(found(registry)).containsExactly(signature.digest());
         assertThat(stage.end(registry.tags(REPO))).containsExactly("1.0");
     }
 
     @Test
-    void aTagThatStandsForAnImageIsNotTakenForAList() {
-        there.as(KnownRegistries.DISTRIBUTION);
-        there.put(REPO, signature);
-        there.put(REPO, Referrer.listTag(digest), image);
+    void fallbackTagThatPointsToAnImageIsNotOverwritten() {
+        server.as(KnownRegistries.DISTRIBUTION);
+        server.put(REPO, signature);
+        server.put(REPO, Referrer.listTag(digest), image);
         assertThat(stage.failure(registry.put(REPO, signature.digest(), manifest(signature)))
                         .reason())
                 .isEqualTo(Reason.UNEXPECTED);
-        assertThat(there.digest(REPO, Referrer.listTag(digest))).contains(image.digest());
+        assertThat(server.digest(REPO, Referrer.listTag(digest))).contains(image.digest());
     }
 
     @Test
     void allPagesOfTheListAreRead() {
-        there.put(REPO, "1.0", image);
-        there.put(REPO, signature);
-        there.as((call, usual) -> {
+        server.put(REPO, "1.0", image);
+        server.put(REPO, signature);
+        server.as((call, usual) -> {
             if (!call.path().contains("/referrers/")) {
                 return usual.get();
             }

@@ -65,30 +65,30 @@ class RemoteBlobTest {
     }
 
     @Test
-    void theTokenDoesNotGoToTheStoreThatTheRegistrySendsUsTo() {
+    void tokenIsNotSentToARedirectedStorageHost() {
         script.answer(307, "", "Location", STORE).answer(200, TEXT);
         assertThat(read(0)).isEqualTo(TEXT);
         assertThat(script.addresses()).containsExactly("GET " + BLOB, "GET " + STORE);
-        assertThat(header(script.asked().get(0), "Authorization")).contains("Bearer our-token");
-        assertThat(header(script.asked().get(1), "Authorization")).isEmpty();
+        assertThat(header(script.requests().get(0), "Authorization")).contains("Bearer our-token");
+        assertThat(header(script.requests().get(1), "Authorization")).isEmpty();
     }
 
     @Test
-    void anotherPortIsAnotherHost() {
+    void tokenIsNotSentToAnotherPort() {
         script.answer(307, "", "Location", "https://gd9.example:8443/x").answer(200, TEXT);
         assertThat(read(0)).isEqualTo(TEXT);
-        assertThat(header(script.asked().get(1), "Authorization")).isEmpty();
+        assertThat(header(script.requests().get(1), "Authorization")).isEmpty();
     }
 
     @Test
-    void theTokenGoesWithARedirectInsideTheRegistry() {
+    void tokenIsSentOnARedirectWithinTheRegistry() {
         script.answer(302, "", "Location", "/v2/elsewhere").answer(200, TEXT);
         assertThat(read(0)).isEqualTo(TEXT);
-        assertThat(header(script.asked().get(1), "Authorization")).contains("Bearer our-token");
+        assertThat(header(script.requests().get(1), "Authorization")).contains("Bearer our-token");
     }
 
     @Test
-    void neverFromHttpsToHttpNorRoundAndRound() {
+    void redirectToHttpAndRedirectLoopAreRejected() {
         script.answer(307, "", "Location", "http://store.example/x");
         assertThat(failure(0)).hasMessageContaining("it sends us nowhere");
         for (int i = 0; i < 6; i++) {
@@ -98,30 +98,30 @@ class RemoteBlobTest {
     }
 
     @Test
-    void aBlobThatBreaksOffIsReadOnFromThere() {
+    void interruptedDownloadResumesWithARangeRequest() {
         script.broken(200, TEXT.substring(0, 13))
                 .broken(206, TEXT.substring(13, 16), "Content-Range", "bytes 13-25/26")
                 .answer(206, TEXT.substring(16), "Content-Range", "bytes 16-25/26");
         assertThat(read(0)).isEqualTo(TEXT);
-        assertThat(script.asked())
+        assertThat(script.requests())
                 .extracting(each -> header(each, "Range"))
                 .isEqualTo(List.of(Optional.empty(), Optional.of("bytes=13-"), Optional.of("bytes=16-")));
     }
 
     @Test
-    void aServerThatKnowsNoRangesIsReadPastWhatWeHave() {
+    void leadingBytesAreSkippedIfTheServerIgnoresRange() {
         script.answer(200, TEXT);
         assertThat(read(11)).isEqualTo(TEXT.substring(11));
     }
 
     @Test
-    void aServerThatGivesAnotherPartThanAskedForIsNotBelieved() {
+    void wrongContentRangeIsRejected() {
         script.answer(206, TEXT.substring(3), "Content-Range", "bytes 3-25/26");
         assertThat(failure(11)).hasMessageContaining("bytes from 11 on were asked for");
     }
 
     @Test
-    void aBlobThatNeverComesThroughIsGivenUp() {
+    void downloadFailsAfterRepeatedInterruptions() {
         script.broken(200, "");
         for (int i = 0; i < 4; i++) {
             script.broken(200, "");

@@ -59,44 +59,44 @@ class SlicedBodyTest {
     }
 
     @Test
-    void whoAsksAgainFromWithinGetsAllBytesOnceAndTheEndOnce() {
-        Taker taker = new Taker(1);
-        new SlicedBody(ByteBuffer.wrap(bytes)).subscribe(taker);
-        taker.subscription.request(1);
-        taker.subscription.request(5);
+    void reentrantRequestsDeliverAllBytesAndCompleteOnce() {
+        Taker subscriber = new Taker(1);
+        new SlicedBody(ByteBuffer.wrap(bytes)).subscribe(subscriber);
+        subscriber.subscription.request(1);
+        subscriber.subscription.request(5);
 
-        assertThat(taker.taken.toByteArray()).isEqualTo(bytes);
-        assertThat(taker.ends).containsExactly("complete");
+        assertThat(subscriber.taken.toByteArray()).isEqualTo(bytes);
+        assertThat(subscriber.ends).containsExactly("complete");
     }
 
     @Test
-    void noMoreIsSentThanWasAskedFor() {
-        Taker taker = new Taker(0);
-        new SlicedBody(ByteBuffer.wrap(bytes)).subscribe(taker);
-        assertThat(taker.sizes).isEmpty();
-        taker.subscription.request(2);
+    void sendsNoMoreThanRequested() {
+        Taker subscriber = new Taker(0);
+        new SlicedBody(ByteBuffer.wrap(bytes)).subscribe(subscriber);
+        assertThat(subscriber.sizes).isEmpty();
+        subscriber.subscription.request(2);
 
-        assertThat(taker.sizes).hasSize(2);
-        assertThat(taker.ends).isEmpty();
-        taker.subscription.request(Long.MAX_VALUE);
-        taker.subscription.request(Long.MAX_VALUE);
-        assertThat(taker.taken.toByteArray()).isEqualTo(bytes);
-        assertThat(taker.ends).containsExactly("complete");
+        assertThat(subscriber.sizes).hasSize(2);
+        assertThat(subscriber.ends).isEmpty();
+        subscriber.subscription.request(Long.MAX_VALUE);
+        subscriber.subscription.request(Long.MAX_VALUE);
+        assertThat(subscriber.taken.toByteArray()).isEqualTo(bytes);
+        assertThat(subscriber.ends).containsExactly("complete");
     }
 
     @Test
-    void eachSubscriberBeginsWhereTheBytesDid() {
+    void eachSubscriberStartsAtTheBuffersPosition() {
         SlicedBody slices = new SlicedBody(ByteBuffer.wrap(bytes, 100, 50));
         for (int i = 0; i < 2; i++) {
-            Taker taker = new Taker(1);
-            slices.subscribe(taker);
-            taker.subscription.request(1);
-            assertThat(taker.taken.toByteArray()).isEqualTo(Arrays.copyOfRange(bytes, 100, 150));
+            Taker subscriber = new Taker(1);
+            slices.subscribe(subscriber);
+            subscriber.subscription.request(1);
+            assertThat(subscriber.taken.toByteArray()).isEqualTo(Arrays.copyOfRange(bytes, 100, 150));
         }
     }
 
     @Test
-    void nothingComesAfterACancelOrABadRequest() {
+    void nothingIsSentAfterACancelOrAnInvalidRequest() {
         Taker cancelled = new Taker(0);
         new SlicedBody(ByteBuffer.wrap(bytes)).subscribe(cancelled);
         cancelled.subscription.request(1);

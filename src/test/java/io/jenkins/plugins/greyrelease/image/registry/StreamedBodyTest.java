@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Test;
 class StreamedBodyTest {
     private final byte[] content = content(1_000_000);
     private final Descriptor blob = Descriptor.of("", Digest.sha256(content), content.length);
-    private final AtomicLong told = new AtomicLong();
-    private final Deque<Runnable> asked = new ArrayDeque<>();
+    private final AtomicLong reported = new AtomicLong();
+    private final Deque<Runnable> pendingReads = new ArrayDeque<>();
 
     private static byte[] content(int size) {
         byte[] bytes = new byte[size];
@@ -36,9 +36,9 @@ class StreamedBodyTest {
         StreamSource source = new StreamSource(() -> new ByteArrayInputStream(content), Runnable::run);
         return new VerifiedBody(blob, from -> source.open(from).thenApply(reader -> new BlobReader() {
             @Override
-            public CompletableFuture<ByteBuffer> next(int most) {
+            public CompletableFuture<ByteBuffer> next(int maxBytes) {
                 CompletableFuture<ByteBuffer> later = new CompletableFuture<>();
-                asked.add(() -> later.complete(reader.next(most).join()));
+                pendingReads.add(() -> later.complete(reader.next(maxBytes).join()));
                 return later;
             }
 
@@ -50,27 +50,27 @@ class StreamedBodyTest {
     }
 
     private StreamedBody body(VerifiedBody reading) {
-        return new StreamedBody(reading, content.length, Runnable::run, told::addAndGet);
+        return new StreamedBody(reading, content.length, Runnable::run, reported::addAndGet);
     }
 
     private void read() {
-        while (!asked.isEmpty()) {
-            asked.remove().run();
+        while (!pendingReads.isEmpty()) {
+            pendingReads.remove().run();
         }
     }
 
     @Test
-    void aBlobOfManyPiecesIsSentWhole() {
+    void blobOfManyChunksIsSentCompletely() {
         StreamedBody body = body(slow());
         CompletableFuture<byte[]> sent = SentBody.collect(Optional.of(body.publisher()));
         read();
         assertThat(sent)
                 .isCompletedWithValueMatching(bytes -> Digest.sha256(bytes).equals(blob.digest()));
-        assertThat(told).hasValue(content.length);
+        assertThat(reported).hasValue(content.length);
     }
 
     @Test
-    void aSecondRequestBeginsWhenThePieceOfTheFirstHasCome() {
+    void secondSubscriberWaitsForThePendingRead() {
         StreamedBody body = body(slow());
         Flow.Subscription[] first = new Flow.Subscription[1];
         body.subscribe(new Flow.Subscriber<>() {
@@ -89,23 +89,23 @@ class StreamedBodyTest {
             @Override
             public void onComplete() {}
         });
-        assertThat(asked).hasSize(1);
+        assertThat(pendingReads).hasSize(1);
         first[0].cancel();
         CompletableFuture<byte[]> second = SentBody.collect(Optional.of(body.publisher()));
-        assertThat(asked).as("the source bears one call at a time").hasSize(1);
+        assertThat(pendingReads).as("the source bears one call at a time").hasSize(1);
         read();
         assertThat(second)
                 .isCompletedWithValueMatching(bytes -> Digest.sha256(bytes).equals(blob.digest()));
     }
 
     @Test
-    void whoEndsItWaitsForThePieceThatIsBeingRead() {
+    void endedBodyIsIdleOnlyAfterThePendingRead() {
         StreamedBody body = body(slow());
         SentBody.collect(Optional.of(body.publisher()));
         body.end();
         assertThat(body.idle()).isNotDone();
         read();
         assertThat(body.idle()).isCompleted();
-        assertThat(told).hasValue(0);
+        assertThat(reported).hasValue(0);
     }
 }

@@ -42,10 +42,10 @@ class BaseSurveyTest {
     private final SplittableRandom random = new SplittableRandom(7);
     private final Map<String, ApiServer> servers = new LinkedHashMap<>();
     private final Map<String, FaultyCluster> ports = new LinkedHashMap<>();
-    private final SimulatedRegistries stand =
+    private final SimulatedRegistries simulated =
             new SimulatedRegistries(List.of(registry("test"), registry("gd9")), time, length -> "a".repeat(length));
-    private final StandInRegistry test = stand.named("test");
-    private final StandInRegistry gd9 = stand.named("gd9");
+    private final StandInRegistry test = simulated.named("test");
+    private final StandInRegistry gd9 = simulated.named("gd9");
 
     private static RegistrySpec registry(String name) {
         return new RegistrySpec(
@@ -73,7 +73,7 @@ class BaseSurveyTest {
                         base.digest()));
     }
 
-    private void runs(String cluster, String app, String... images) {
+    private void deploy(String cluster, String app, String... images) {
         servers.get(cluster).create("owner", Kind.DEPLOYMENT, deployment(app, images));
     }
 
@@ -116,12 +116,12 @@ class BaseSurveyTest {
         Fleet fleet = new Fleet(ports.values().stream()
                 .map(port -> new FleetMember(ClusterSpec.simulated(port.name()), port))
                 .toList());
-        CompletableFuture<BaseReport> report = BaseSurvey.of(fleet, stand.registries(), time);
+        CompletableFuture<BaseReport> report = BaseSurvey.of(fleet, simulated.registries(), time);
         time.runUntil(report::isDone, time.elapsed().plus(Duration.ofMinutes(10)));
         return report.join();
     }
 
-    private static BaseStatus stand(BaseReport report, String app) {
+    private static BaseStatus status(BaseReport report, String app) {
         return report.findings().stream()
                 .filter(each -> each.use().app().equals(app))
                 .findFirst()
@@ -135,15 +135,15 @@ class BaseSurveyTest {
         test.put("shop/cart", "1", on("cart", OLDEST));
         test.put("shop/pay", "1", on("pay", OLD));
         gd9.put("shop/mail", "1", on("mail", NOW));
-        runs("gd9-a", "cart", "test.example/shop/cart:1");
-        runs("sh2-a", "cart", "test.example/shop/cart:1");
-        runs("gd9-a", "pay", "test.example/shop/pay@" + on("pay", OLD).digest(), "quay.io/mesh/proxy:3");
-        runs("sh2-a", "mail", "gd9.example/shop/mail:1");
+        deploy("gd9-a", "cart", "test.example/shop/cart:1");
+        deploy("sh2-a", "cart", "test.example/shop/cart:1");
+        deploy("gd9-a", "pay", "test.example/shop/pay@" + on("pay", OLD).digest(), "quay.io/mesh/proxy:3");
+        deploy("sh2-a", "mail", "gd9.example/shop/mail:1");
         BaseReport report = survey();
         assertThat(report.lines())
                 .extracting(
                         line -> line.first().use().app(),
-                        line -> line.first().stand().words(),
+                        line -> line.first().stand().describe(),
                         line -> line.first().stand().newest(),
                         BaseReport.Line::clusters)
                 .containsExactly(
@@ -158,32 +158,32 @@ class BaseSurveyTest {
     }
 
     @Test
-    void aBaseThatWasReleasedBackLeavesThoseAheadToBeBuiltAnewToo() {
+    void appOnANewerVersionIsNotReleasedAfterABaseRollback() {
         test.put("shop/cart", "1", on("cart", NOW));
         test.put("base/tomcat", "released", OLD);
-        runs("gd9-a", "cart", "test.example/shop/cart:1");
-        assertThat(stand(survey(), "cart"))
+        deploy("gd9-a", "cart", "test.example/shop/cart:1");
+        assertThat(status(survey(), "cart"))
                 .isEqualTo(new BaseStatus(State.NOT_RELEASED, "tomcat", "10.1.11", "10.1.10", OptionalInt.of(-1), ""));
     }
 
     @Test
-    void aVersionThatWasDeletedIsAnOldOneAllTheSame() {
+    void deletedBaseVersionCountsAsNotReleased() {
         test.put("shop/cart", "1", on("cart", OLDEST));
         test.remove("base/tomcat", "10.1.9");
-        runs("gd9-a", "cart", "test.example/shop/cart:1");
-        BaseStatus cart = stand(survey(), "cart");
+        deploy("gd9-a", "cart", "test.example/shop/cart:1");
+        BaseStatus cart = status(survey(), "cart");
         assertThat(cart.state()).isEqualTo(State.NOT_RELEASED);
-        assertThat(cart.words()).endsWith(" (a version that is not kept any more)");
+        assertThat(cart.describe()).endsWith(" (a version that is not kept any more)");
     }
 
     @Test
-    void imagesThatSayNothingAreCountedAndThoseThatAreGoneAreNamed() {
+    void imagesWithoutBaseLabelsAndDeletedImagesAreReported() {
         test.put("shop/cart", "1", SampleImage.of("cart", 10));
-        runs("gd9-a", "cart", "test.example/shop/cart:1");
-        runs("gd9-a", "pay", "test.example/shop/pay:1");
+        deploy("gd9-a", "cart", "test.example/shop/cart:1");
+        deploy("gd9-a", "pay", "test.example/shop/pay:1");
         BaseReport report = survey();
-        assertThat(stand(report, "cart")).isEqualTo(BaseStatus.of(State.UNKNOWN, "the image says nothing of a base"));
-        assertThat(stand(report, "pay")).isEqualTo(BaseStatus.of(State.GONE, "registry test does not have the image"));
+        assertThat(status(report, "cart")).isEqualTo(BaseStatus.of(State.UNKNOWN, "the image says nothing of a base"));
+        assertThat(status(report, "pay")).isEqualTo(BaseStatus.of(State.GONE, "registry test does not have the image"));
         assertThat(report.summary())
                 .containsExactly(
                         "1 container with an image that says nothing of a base",
@@ -191,25 +191,25 @@ class BaseSurveyTest {
     }
 
     @Test
-    void labelsOfTheConfigurationAndThoseOfAPlatformCountAsTheAnnotationsDo() {
-        Map<String, String> said = Map.of(
+    void configurationLabelsCountLikeAnnotations() {
+        Map<String, String> labels = Map.of(
                 ImageLabels.BASE_NAME, "test.example/base/tomcat:10.1.10", ImageLabels.BASE_DIGEST, OLD.digest());
-        test.put("shop/cart", "1", SampleImage.labelled("cart", said, 10));
+        test.put("shop/cart", "1", SampleImage.labelled("cart", labels, 10));
         test.put("shop/pay", "1", SampleImage.index("pay", List.of("amd64", "arm64"), 10));
-        runs("gd9-a", "cart", "test.example/shop/cart:1");
-        runs("gd9-a", "pay", "test.example/shop/pay:1");
+        deploy("gd9-a", "cart", "test.example/shop/cart:1");
+        deploy("gd9-a", "pay", "test.example/shop/pay:1");
         BaseReport report = survey();
-        assertThat(stand(report, "cart").words()).isEqualTo("10.1.10, 1 behind");
-        assertThat(stand(report, "pay").state()).isEqualTo(State.UNKNOWN);
+        assertThat(status(report, "cart").describe()).isEqualTo("10.1.10, 1 behind");
+        assertThat(status(report, "pay").state()).isEqualTo(State.UNKNOWN);
     }
 
     @Test
-    void aBaseThatIsNotOfOursIsComparedWithWhatItsTagStandsForNow() {
+    void externalBaseIsComparedWithTheCurrentDigestOfItsTag() {
         SampleImage jre = SampleImage.of("jre", 10);
-        Map<String, String> said =
+        Map<String, String> labels =
                 Map.of(ImageLabels.BASE_NAME, "test.example/library/jre:17", ImageLabels.BASE_DIGEST, jre.digest());
         test.put("library/jre", "17", jre);
-        test.put("shop/cart", "1", SampleImage.of("cart", 10).annotated(said));
+        test.put("shop/cart", "1", SampleImage.of("cart", 10).annotated(labels));
         test.put(
                 "shop/pay",
                 "1",
@@ -219,33 +219,33 @@ class BaseSurveyTest {
                                 "docker.io/library/php:8",
                                 ImageLabels.BASE_DIGEST,
                                 jre.digest())));
-        runs("gd9-a", "cart", "test.example/shop/cart:1");
-        runs("gd9-a", "pay", "test.example/shop/pay:1");
-        assertThat(stand(survey(), "cart").state()).isEqualTo(State.RELEASED);
+        deploy("gd9-a", "cart", "test.example/shop/cart:1");
+        deploy("gd9-a", "pay", "test.example/shop/pay:1");
+        assertThat(status(survey(), "cart").state()).isEqualTo(State.RELEASED);
         test.put("library/jre", "17", SampleImage.of("a newer jre", 10));
         BaseReport later = survey();
-        assertThat(stand(later, "cart").state()).isEqualTo(State.NOT_RELEASED);
-        assertThat(stand(later, "cart").remark()).isEqualTo("the tag stands for another image now");
-        assertThat(stand(later, "pay").state()).isEqualTo(State.OTHER_BASE);
-        assertThat(stand(later, "pay").base()).isEqualTo("docker.io/library/php:8");
+        assertThat(status(later, "cart").state()).isEqualTo(State.NOT_RELEASED);
+        assertThat(status(later, "cart").remark()).isEqualTo("the tag stands for another image now");
+        assertThat(status(later, "pay").state()).isEqualTo(State.OTHER_BASE);
+        assertThat(status(later, "pay").base()).isEqualTo("docker.io/library/php:8");
     }
 
     @Test
-    void aRegistryThatIsDownIsSaidOnceAndTheRestIsShown() {
+    void unreachableRegistryIsReportedOnceAndTheSurveyContinues() {
         List<String> digests = new ArrayList<>();
         for (int i = 0; i < 40; i++) {
             SampleImage image = on("app " + i, OLD);
             digests.add(image.digest());
             gd9.put("shop/app" + i, "1", image);
-            runs("gd9-a", "app" + i, "gd9.example/shop/app" + i + ":1@" + image.digest());
+            deploy("gd9-a", "app" + i, "gd9.example/shop/app" + i + ":1@" + image.digest());
         }
         // The other registry has the same digest.
         test.put("shop/app0", "1", on("app 0", OLD));
-        runs("sh2-a", "app0", "test.example/shop/app0:1@" + digests.get(0));
+        deploy("sh2-a", "app0", "test.example/shop/app0:1@" + digests.get(0));
         gd9.faults().down(true);
-        Duration begun = time.elapsed();
+        Duration startedAt = time.elapsed();
         BaseReport report = survey();
-        assertThat(time.elapsed().minus(begun)).isLessThan(Duration.ofSeconds(40));
+        assertThat(time.elapsed().minus(startedAt)).isLessThan(Duration.ofSeconds(40));
         assertThat(report.registries()).containsOnlyKeys("gd9");
         assertThat(report.partial()).isTrue();
         assertThat(report.count(State.UNANSWERED)).isEqualTo(39);
@@ -254,33 +254,33 @@ class BaseSurveyTest {
                 .filteredOn(line -> line.startsWith("registry gd9 did not answer: "))
                 .hasSize(1);
         // Only the eight queries in progress were sent, five times each.
-        assertThat(stand.requests("gd9")).isLessThanOrEqualTo(8 * 5);
+        assertThat(simulated.requests("gd9")).isLessThanOrEqualTo(8 * 5);
     }
 
     @Test
-    void aClusterThatIsDownIsSaidAndTheRestIsShown() {
+    void unreachableClusterIsReportedAndTheSurveyContinues() {
         test.put("shop/cart", "1", on("cart", NOW));
-        runs("sh2-a", "cart", "test.example/shop/cart:1");
+        deploy("sh2-a", "cart", "test.example/shop/cart:1");
         ports.get("gd9-a").down();
         BaseReport report = survey();
         assertThat(report.clusters()).containsOnlyKeys("gd9-a");
         assertThat(report.summary())
                 .anyMatch(line -> line.startsWith("cluster gd9-a was not read: ") && !line.contains(": cluster gd9-a"));
-        assertThat(stand(report, "cart").state()).isEqualTo(State.RELEASED);
+        assertThat(status(report, "cart").state()).isEqualTo(State.RELEASED);
     }
 
     @Test
-    void fiveThousandDeploymentsAskAboutEachImageOnce() {
+    void eachImageIsQueriedOnceForFiveThousandDeployments() {
         for (int image = 0; image < 50; image++) {
             test.put("shop/app" + image, "1", on("app " + image, image % 2 == 0 ? OLD : NOW));
         }
         for (int i = 0; i < 5000; i++) {
-            runs("gd9-a", "app" + i, "test.example/shop/app" + i % 50 + ":1");
+            deploy("gd9-a", "app" + i, "test.example/shop/app" + i % 50 + ":1");
         }
         BaseReport report = survey();
         assertThat(report.findings()).hasSize(5000);
         assertThat(report.count(State.NOT_RELEASED)).isEqualTo(2500);
         // 50 images, the list of the base's tags, and its four tags.
-        assertThat(stand.requests("test")).isEqualTo(55);
+        assertThat(simulated.requests("test")).isEqualTo(55);
     }
 }

@@ -31,7 +31,7 @@ class LayerNamesTest {
     }
 
     @Test
-    void whatALayerTakesAwayWasInThoseBelowIt() throws IOException {
+    void whiteoutsRemoveOnlyEntriesOfLowerLayers() throws IOException {
         below.put("opt/old/file", FileNode.FILE);
         below.put("opt/kept", FileNode.FOLDER);
         below.put("srv/a/b", FileNode.FILE);
@@ -50,7 +50,7 @@ class LayerNamesTest {
     }
 
     @Test
-    void aFileInThePlaceOfAFolderTakesAllThatWasInIt() throws IOException {
+    void replacingADirectoryRemovesItsContents() throws IOException {
         below.put("data/a/b", FileNode.FILE);
         below.put("data-2/a", FileNode.FILE);
         FileTree tree = read(new Layer().link("data", "/mnt").gzip());
@@ -60,7 +60,7 @@ class LayerNamesTest {
     }
 
     @Test
-    void entriesUnderALinkLieWhereItLeads() throws IOException {
+    void entriesUnderALinkGoToItsTarget() throws IOException {
         below.put("usr/lib", FileNode.FOLDER);
         below.put("lib", FileNode.link("usr/lib"));
         FileTree tree = read(new Layer().file("lib/libc.so", "").gzip());
@@ -69,7 +69,7 @@ class LayerNamesTest {
     }
 
     @Test
-    void namesLongerThanAHeaderAndBeyondAsciiAreWhole() throws IOException {
+    void longNonAsciiNamesArePreserved() throws IOException {
         String deep = "node_modules/" + "层/".repeat(80) + "index.js";
         assertThat(read(new Layer().file(deep, "x").file("after", "y").gzip()).at(deep))
                 .isPresent();
@@ -77,7 +77,7 @@ class LayerNamesTest {
 
     /** As pigz and estargz write it. */
     @Test
-    void severalPiecesOfGzipAreOneLayer() throws IOException {
+    void concatenatedGzipMembersAreOneLayer() throws IOException {
         byte[] tar = new Layer().file("a", "a".repeat(5000)).file("b", "b").plain();
         ByteArrayOutputStream both = new ByteArrayOutputStream();
         both.writeBytes(Layer.gzip(Arrays.copyOf(tar, 700)));
@@ -87,7 +87,7 @@ class LayerNamesTest {
     }
 
     @Test
-    void whatIsNoLayerOrBreaksOffIsRefused() throws IOException {
+    void invalidOrTruncatedLayerIsRejected() throws IOException {
         byte[] whole = new Layer().file("a", "a".repeat(5000)).plain();
         assertThatThrownBy(() -> read(Arrays.copyOf(whole, 2000))).hasMessage("its archive is cut off");
         assertThatThrownBy(() -> read(Layer.gzip("no archive".repeat(100).getBytes())))
@@ -107,10 +107,10 @@ class LayerNamesTest {
     /** The same whatever the pieces are in which the bytes come. */
     private FileTree read(byte[] layer) throws IOException {
         FileTree whole = null;
-        for (int piece : List.of(layer.length, 100, 1)) {
+        for (int chunkSize : List.of(layer.length, 100, 1)) {
             try (LayerNames names = new LayerNames()) {
-                for (int at = 0; at < layer.length; at += piece) {
-                    names.take(ByteBuffer.wrap(layer, at, Math.min(piece, layer.length - at)));
+                for (int at = 0; at < layer.length; at += chunkSize) {
+                    names.take(ByteBuffer.wrap(layer, at, Math.min(chunkSize, layer.length - at)));
                 }
                 FileTree tree = names.onto(below);
                 assertThat(whole == null || tree.equals(whole)).isTrue();

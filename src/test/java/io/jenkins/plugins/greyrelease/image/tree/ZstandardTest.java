@@ -23,18 +23,18 @@ class ZstandardTest {
             new Layer().file("a", "text ".repeat(300)).file("b", "").plain();
 
     @Test
-    void aLayerIsReadInWhateverPiecesItComes() throws IOException {
+    void layerIsReadWithAnyChunkSize() throws IOException {
         byte[] packed = packed(new Layer()
                 .file("a", "a".repeat(500_000))
                 .folder("b/", 01777, 7)
                 .plain());
-        for (int piece : new int[] {packed.length, 10, 1}) {
-            assertThat(read(packed, piece).at("b")).contains(new FileNode(FileNode.Kind.FOLDER, 01777, 7, 7, ""));
+        for (int chunkSize : new int[] {packed.length, 10, 1}) {
+            assertThat(read(packed, chunkSize).at("b")).contains(new FileNode(FileNode.Kind.FOLDER, 01777, 7, 7, ""));
         }
     }
 
     @Test
-    void brokenDataIsRefused() throws IOException {
+    void corruptDataIsRejected() throws IOException {
         byte[] packed = packed(new Layer().file("a", "a".repeat(500_000)).plain());
         packed[packed.length / 2] ^= 0x55;
         assertThatThrownBy(() -> read(packed, packed.length)).isInstanceOf(IOException.class);
@@ -115,10 +115,10 @@ class ZstandardTest {
         return packed.toByteArray();
     }
 
-    private static FileTree read(byte[] packed, int piece) throws IOException {
+    private static FileTree read(byte[] packed, int chunkSize) throws IOException {
         try (LayerNames names = new LayerNames()) {
-            for (int at = 0; at < packed.length; at += piece) {
-                names.take(ByteBuffer.wrap(packed, at, Math.min(piece, packed.length - at)));
+            for (int at = 0; at < packed.length; at += chunkSize) {
+                names.take(ByteBuffer.wrap(packed, at, Math.min(chunkSize, packed.length - at)));
             }
             return names.onto(new FileTree());
         }

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class ApprovalsActionTest {
     @Test
-    void aCommentOfAMegabyteIsRefusedBeforeAnythingIsDone() throws IOException {
+    void oversizedCommentIsRejectedBeforeTheVote() throws IOException {
         SentResponse sent = new SentResponse();
         new ApprovalsAction(null).doVote(null, sent.response(), "Approval7", "yes", "x".repeat(1 << 20));
         assertThat(sent.statuses()).containsExactly(400);
@@ -19,8 +19,8 @@ class ApprovalsActionTest {
     }
 
     @Test
-    void whereNobodyCanBeToldItIsShortened() {
-        String longest = "x".repeat(Vote.LONGEST_COMMENT);
+    void shortenedTruncatesAnOversizedComment() {
+        String longest = "x".repeat(Vote.MAX_COMMENT_LENGTH);
         assertThat(Vote.shortened(longest)).isEqualTo(longest);
         assertThat(Vote.shortened(longest + "yy")).isEqualTo(longest + "… (2002 characters)");
     }

@@ -26,11 +26,11 @@ class ApprovalsMarkupTest {
     private static final ApprovalsMarkup MARKUP =
             new ApprovalsMarkup(new PageReader(Language.ENGLISH, ZoneId.of("Asia/Shanghai")));
 
-    private static final Function<Approval, List<Message>> KNOWN =
+    private static final Function<Approval, List<Message>> BRIEFING =
             approval -> Message.plain(List.of("new: <i>all</i>", "1 commit"));
 
     private final Town town = new Town().group("ops", "alice", "bob");
-    private final Approval asked = Approval.ask(
+    private final Approval requested = Approval.ask(
             "Approval7",
             "Go on with <b>cart</b>?",
             new ApprovalRules(List.of("ops"), 2, false, Map.of(), false, Optional.empty()),
@@ -39,7 +39,7 @@ class ApprovalsMarkupTest {
             Optional.empty());
 
     private Approval with(String... people) {
-        Approval voted = asked;
+        Approval voted = requested;
         for (String person : people) {
             voted = voted.vote(new Vote(person, true, NOW, "<script>", "page", BALLOT), town);
         }
@@ -47,13 +47,13 @@ class ApprovalsMarkupTest {
     }
 
     @Test
-    void everyVoteIsShownWithWhetherItCountsAndNothingThatPeopleTypeIsMarkup() {
-        String page = MARKUP.page(List.of(with("alice", "eve")), approval -> false, KNOWN, "crumb", "c1");
+    void pageShowsWhetherEachVoteCountsAndEscapesUserInput() {
+        String page = MARKUP.page(List.of(with("alice", "eve")), approval -> false, BRIEFING, "crumb", "c1");
 
         assertThat(page)
                 .contains(
                         "waiting, 1 of 2",
-                        BALLOT.words(),
+                        BALLOT.describe(),
                         "new: &lt;i&gt;all&lt;/i&gt;\n1 commit</div>",
                         "<td translate=\"no\">alice</td><td>yes</td>",
                         "no: eve is not among the approvers",
@@ -62,7 +62,7 @@ class ApprovalsMarkupTest {
     }
 
     @Test
-    void addressesInTheBriefingAreLinksAndTimesAreThoseOfTheReader() {
+    void briefingLinksUrlsAndUsesTheViewersTimeZone() {
         assertThat(MARKUP.summary(
                         Message.plain(List.of("since 2026-01-05T08:00:00Z", "all: https://ci.example/job/x/1/?a&b."))))
                 .isEqualTo("<div class=\"grey-briefing\">since 2026-01-05 16:00:00\nall: <a"
@@ -71,24 +71,24 @@ class ApprovalsMarkupTest {
     }
 
     @Test
-    void whoHasAVoteGetsAFormThatProvesWhereItComesFrom() {
-        String page = MARKUP.page(List.of(with("alice")), approval -> true, KNOWN, "crumb", "c1");
+    void eligibleVoterGetsAFormWithACrumb() {
+        String page = MARKUP.page(List.of(with("alice")), approval -> true, BRIEFING, "crumb", "c1");
 
         assertThat(page).contains("<form method=\"post\" action=\"vote\"", "name=\"crumb\" value=\"c1\"");
-        assertThat(MARKUP.page(List.of(with("alice", "bob")), approval -> true, KNOWN, "crumb", "c1"))
+        assertThat(MARKUP.page(List.of(with("alice", "bob")), approval -> true, BRIEFING, "crumb", "c1"))
                 .as("decided")
                 .doesNotContain("<form");
     }
 
     @Test
-    void theBuildPageHasALineForEachAndTheJsonAllOfIt() throws Exception {
-        Approval over = with("alice", "bob");
-        assertThat(MARKUP.summary(List.of(over), "grey-approvals/"))
+    void buildPageHasASummaryAndJsonHasTheFullRecord() throws Exception {
+        Approval approved = with("alice", "bob");
+        assertThat(MARKUP.summary(List.of(approved), "grey-approvals/"))
                 .contains("approved by alice, bob", "href=\"grey-approvals/\"")
                 .doesNotContain("<b>cart");
-        assertThat(ApprovalsMarkup.json(List.of(over), approval -> List.of()))
-                .isEqualTo("{\"approvals\":[" + ApprovalJson.write(over) + "]}");
-        assertThat(ApprovalsMarkup.json(List.of(over), KNOWN))
+        assertThat(ApprovalsMarkup.json(List.of(approved), approval -> List.of()))
+                .isEqualTo("{\"approvals\":[" + ApprovalJson.write(approved) + "]}");
+        assertThat(ApprovalsMarkup.json(List.of(approved), BRIEFING))
                 .contains("\"briefing\":[\"new: <i>all</i>\",\"1 commit\"]");
     }
 
@@ -97,7 +97,7 @@ class ApprovalsMarkupTest {
         ApprovalsMarkup markup = new ApprovalsMarkup(
                 new PageReader(Language.ENGLISH, ZoneId.of("UTC")), "/ci/job/shop/7/grey-approvals/vote");
 
-        assertThat(markup.page(List.of(with("alice")), approval -> true, KNOWN, "crumb", "c1"))
+        assertThat(markup.page(List.of(with("alice")), approval -> true, BRIEFING, "crumb", "c1"))
                 .contains("action=\"/ci/job/shop/7/grey-approvals/vote\"");
     }
 }

@@ -38,8 +38,8 @@ class DutiesTest {
     private final String image = "cart:new";
 
     @BeforeEach
-    void aFirstReleaseOfBobsWork() throws Exception {
-        assumeTrue(Git.isThere(), "git is not installed: there is nothing to release");
+    void releaseBobsFirstCommit() throws Exception {
+        assumeTrue(Git.isInstalled(), "git is not installed: there is nothing to release");
         jobs = new JobFolder(temp);
         jobs.commit("bob");
         jobs.released(jobs.checkout("main"));
@@ -62,24 +62,24 @@ class DutiesTest {
     }
 
     @Test
-    void whatAFailedRunHadIsNewAlsoOnceThatWasDeleted() throws Exception {
+    void commitsOfADeletedFailedRunStillCount() throws Exception {
         jobs.commit("eve");
         RunDouble failed = jobs.checkout("main");
         jobs.commit("alice");
         RunDouble run = jobs.checkout("main");
-        run.before = failed.before;
+        run.previous = failed.previous;
         assertAuthors(run, "eve", "alice");
     }
 
     @Test
-    void aSuccessWithoutAReleaseLeavesItsCommitsToTheNextOne() throws Exception {
+    void commitsOfARunWithoutAReleaseCountForTheNextRun() throws Exception {
         jobs.commit("eve");
         jobs.checkout("main");
         assertAuthors(jobs.checkout("main"), "eve");
     }
 
     @Test
-    void theFirstBuildOfABranchOrTagHasThoseSinceWhatAnotherJobReleased() throws Exception {
+    void firstBuildOfATagCountsCommitsSinceAnotherJobsRelease() throws Exception {
         jobs.commit("eve");
         Git.run(jobs.repository(), "tag", "v2");
         Git.run(jobs.repository(), "checkout", "-q", "v2");
@@ -87,7 +87,7 @@ class DutiesTest {
     }
 
     @Test
-    void ofASquashMergeAllWhoWroteItAreAuthors() throws Exception {
+    void coAuthorsOfASquashMergeAreAuthors() throws Exception {
         jobs.commit(
                 "eve",
                 "committer.name=GitHub",
@@ -97,7 +97,7 @@ class DutiesTest {
     }
 
     @Test
-    void whatAnUpstreamRunCheckedOutIsPartOfTheRelease() throws Exception {
+    void checkoutOfAnUpstreamRunIsPartOfTheRelease() throws Exception {
         RunDouble build = jobs.checkout("build");
         RunDouble first = jobs.run("deploy");
         first.startedBy(build);
@@ -112,7 +112,7 @@ class DutiesTest {
     }
 
     @Test
-    void whoStartedTheRunHereOrUpstreamIsInvolved() throws Exception {
+    void userWhoStartedAnUpstreamRunIsInvolved() throws Exception {
         RunDouble build = jobs.checkout("build");
         build.startedBy("Dave");
         RunDouble run = jobs.checkout("main");
@@ -121,7 +121,7 @@ class DutiesTest {
     }
 
     @Test
-    void anAuthorWhomNobodyVouchesForIsUnknownButMayNotVote() throws Exception {
+    void unverifiedAuthorIsUnknownAndMayNotVote() throws Exception {
         realm.has("mallory", mail("mallory"));
         jobs.commit("mallory");
         Duties duties = duties(jobs.checkout("main"));
@@ -131,7 +131,7 @@ class DutiesTest {
     }
 
     @Test
-    void whomAnAdministratorHasNamedIsKnownIfTheRealmKnowsThem() throws Exception {
+    void mappedAuthorIsKnownOnlyIfTheRealmHasTheUser() throws Exception {
         realm.has("mallory");
         names = new AuthorNames(Map.of(), Set.of("@corp.example"));
         jobs.commit("mallory");
@@ -146,7 +146,7 @@ class DutiesTest {
     }
 
     @Test
-    void afterAWayBackNobodyKnowsWhatRuns() throws Exception {
+    void deployedCommitIsUnknownAfterARollback() throws Exception {
         jobs.commit("eve");
         jobs.ended(jobs.checkout("main"), "rollback", "new");
         assertThat(Message.texts(duties(jobs.checkout("main")).unknown()))
@@ -157,21 +157,21 @@ class DutiesTest {
     }
 
     @Test
-    void whatTheImageThatRunsSaysCountsMoreThanWhatItsRunHadCheckedOut() throws Exception {
-        String old = Git.run(jobs.repository(), "rev-parse", "HEAD").strip();
+    void revisionLabelOfTheDeployedImageOverridesItsCheckout() throws Exception {
+        String oldRevision = Git.run(jobs.repository(), "rev-parse", "HEAD").strip();
         jobs.commit("eve");
         jobs.released(jobs.checkout("main"));
         jobs.commit("alice");
         assertAuthors(jobs.checkout("main"), "alice");
-        labels.put("cart:2", old);
+        labels.put("cart:2", oldRevision);
         assertAuthors(jobs.checkout("main"), "alice", "eve");
         jobs.ended(jobs.checkout("main"), "rollback", "new");
-        labels.put("cart:3", old);
+        labels.put("cart:3", oldRevision);
         assertAuthors(jobs.checkout("main"), "alice", "eve");
     }
 
     @Test
-    void anImageFromElsewhereHasUnknownAuthors() throws Exception {
+    void imageBuiltElsewhereHasUnknownAuthors() throws Exception {
         labels.put(image, "0123456789abcdef");
         assertThat(Message.texts(duties(jobs.checkout("main")).unknown()))
                 .containsExactly(
@@ -180,14 +180,14 @@ class DutiesTest {
     }
 
     @Test
-    void aReleaseThatWasTakenBackChangesNothingOfWhatRuns() throws Exception {
+    void rolledBackReleaseDoesNotChangeTheDeployedCommit() throws Exception {
         jobs.commit("eve");
         jobs.ended(jobs.checkout("main"), "canaryBatch", "old");
         assertAuthors(jobs.checkout("main"), "eve");
     }
 
     @Test
-    void whatTheRunItselfHasReleasedDoesNotHideItsAuthors() throws Exception {
+    void releaseByTheSameRunDoesNotHideItsAuthors() throws Exception {
         jobs.commit("eve");
         RunDouble run = jobs.checkout("main");
         jobs.released(run);
@@ -196,7 +196,7 @@ class DutiesTest {
     }
 
     @Test
-    void theFirstReleaseAfterAnOlderVersionHasWhatChangelogsTell() throws Exception {
+    void changelogsAreUsedIfTheLedgerHasNoRevisions() throws Exception {
         Path ledger = temp.resolve("jobs/main/grey-release.json");
         Files.writeString(ledger, Files.readString(ledger).replaceFirst(",\"revisions\":\\[[^]]*]", ""));
         RunDouble run = jobs.checkout("main");
@@ -206,7 +206,7 @@ class DutiesTest {
         assertThat(jobs.before(next, CART)).isEqualTo(new Production(List.of(), Set.of("main#1"), Set.of("cart:1")));
         assertThat(Message.texts(duties(next).unknown())).isEmpty();
         assertThat(duties(next).people()).containsOnlyKeys(mail("eve"), "noreply");
-        next.before = run.before;
+        next.previous = run.previous;
         assertThat(Message.texts(duties(next).unknown()))
                 .as("a run in between was deleted")
                 .containsExactly("which commit of https://git.example/cart.git runs now is not known");

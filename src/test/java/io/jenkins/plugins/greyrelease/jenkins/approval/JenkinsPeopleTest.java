@@ -19,7 +19,7 @@ class JenkinsPeopleTest {
     }
 
     @Test
-    void anAccountOfADataCenterIsWhoeverHasItsNameAndNobodyByItsAddress() {
+    void dataCenterAccountIsMatchedByNameNeverByEmail() {
         assertThat(known("Alice", "")).contains("alice");
         assertThat(known("eve", "boss@corp.example"))
                 .as("people set their own address there")
@@ -27,7 +27,7 @@ class JenkinsPeopleTest {
     }
 
     @Test
-    void anAccountOfTheCloudIsWhoeverLogsInWithItsAddress() {
+    void cloudAccountIsMatchedByLoginEmail() {
         assertThat(known("", "boss@corp.example")).contains("boss@corp.example");
         assertThat(known("", "alice@corp.example"))
                 .as("only a property of the plugin Mailer says so")
@@ -36,7 +36,7 @@ class JenkinsPeopleTest {
     }
 
     @Test
-    void nobodyIsWhomJenkinsHasForItself() {
+    void reservedJenkinsIdsNeverMatch() {
         assertThat(known("system", "")).isEmpty();
         assertThat(known(" SYSTEM", "")).isEmpty();
         assertThat(known("Anonymous", "")).isEmpty();

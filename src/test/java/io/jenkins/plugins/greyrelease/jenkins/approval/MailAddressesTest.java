@@ -14,7 +14,7 @@ class MailAddressesTest {
             .finds("frank@corp.example", "0b1f-77"));
 
     @Test
-    void onlyTheRealmProvesWhoseAddressItIs() {
+    void onlyTheRealmProvesOwnershipOfAnAddress() {
         assertThat(addresses.proven("frank@corp.example")).contains("0b1f-77");
         assertThat(addresses.proven("dave@corp.example")).contains("Dave@corp.example");
         assertThat(addresses.proven("alice@corp.example"))
@@ -28,7 +28,7 @@ class MailAddressesTest {
     }
 
     @Test
-    void everybodyWhoMayHaveAnAddressIsNamed() {
+    void claimedListsAllPossibleOwners() {
         assertThat(addresses.claimed("alice@CORP.example")).containsExactly("alice");
         assertThat(addresses.claimed("shared@corp.example")).containsExactly("bob", "carol");
         assertThat(addresses.claimed("eve@corp.example")).containsExactly("eve@corp.example");

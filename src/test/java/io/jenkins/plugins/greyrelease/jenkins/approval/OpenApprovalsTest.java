@@ -17,20 +17,20 @@ class OpenApprovalsTest {
     private final OpenApprovals open = new OpenApprovals();
     private String folder = "";
 
-    private CompletableFuture<StepOutcome> waits(String run) {
+    private CompletableFuture<StepOutcome> openApproval(String run) {
         Desk host = new Desk(time);
         ApprovalRun approval = host.run(Map.of("message", "Go on?", "approvers", "ops", "timeout", "1h"));
-        open.add(() -> folder + run, "Approval7", new OpenApprovals.Open(approval, host.people()));
+        open.add(() -> folder + run, "Approval7", new OpenApprovals.Open(approval, host.directory()));
         return approval.start();
     }
 
     @Test
     @Scenario("the run is deleted while waiting")
     void thoseOfARunThatIsGoneEndAndTakeNoVotesAndNoTimersStay() {
-        CompletableFuture<StepOutcome> gone = waits("a#1");
-        CompletableFuture<StepOutcome> other = waits("a#2");
+        CompletableFuture<StepOutcome> gone = openApproval("a#1");
+        CompletableFuture<StepOutcome> other = openApproval("a#2");
 
-        open.gone("a#1", "the run was deleted");
+        open.withdrawAll("a#1", "the run was deleted");
         assertThat(gone.join().status()).isEqualTo(Status.ABORTED);
         assertThat(gone.join().message()).isEqualTo("withdrawn: the run was deleted");
         assertThat(open.find("a#1", "Approval7")).isEmpty();
@@ -39,8 +39,8 @@ class OpenApprovalsTest {
     }
 
     @Test
-    void oneWhoseFolderGotAnotherNameIsFoundUnderThat() {
-        waits("a#1");
+    void approvalIsFoundUnderTheNewIdAfterAFolderRename() {
+        openApproval("a#1");
 
         folder = "store/";
 

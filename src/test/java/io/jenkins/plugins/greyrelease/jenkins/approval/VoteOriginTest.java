@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 class VoteOriginTest {
 
     @Test
-    void aVoteIsFromAPageUnlessItsRequestBringsALoginOfItsOwn() {
+    void originIsDerivedFromThePathAndAuthorizationHeader() {
         assertThat(VoteOrigin.of("/job/a/1/input/Approval3/proceedEmpty", false))
                 .isEqualTo("page");
         assertThat(VoteOrigin.of("/job/a/1/input/Approval3/submit", false)).isEqualTo("page");

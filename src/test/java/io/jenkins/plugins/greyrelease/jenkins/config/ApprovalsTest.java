@@ -10,23 +10,23 @@ import org.junit.jupiter.api.Test;
 
 /** Tests which restrictions stay approved when folders are edited, moved and deleted. */
 class ApprovalsTest {
-    private static final Restricted NARROW = says("shop");
-    private static final Restricted WIDE = says();
+    private static final Restricted NARROW = restriction("shop");
+    private static final Restricted WIDE = restriction();
     private static final Approvals NONE = new Approvals(new TreeMap<>());
     private static final Approvals BOTH =
             NONE.with("team", NARROW.hash()).with("team/web", WIDE.hash()).with("teams", WIDE.hash());
 
-    private static Restricted says(String... namespaces) {
+    private static Restricted restriction(String... namespaces) {
         return new Restricted(
                 List.of(new ReleaseScope(List.of(), List.of(namespaces))), new PushScope(List.of()), List.of());
     }
 
     private static Optional<Standing> standing(Approvals approvals, String folder, Restricted now) {
-        return approvals.standing(folder, Optional.ofNullable(now));
+        return approvals.status(folder, Optional.ofNullable(now));
     }
 
     @Test
-    void onlyWhatWasApprovedForThisFolderCounts() {
+    void approvalAppliesOnlyToSameFolderAndContent() {
         assertThat(standing(BOTH, "team", NARROW)).contains(Standing.APPROVED);
         assertThat(standing(BOTH, "team", WIDE)).contains(Standing.WAITING);
         assertThat(standing(BOTH, "copy", NARROW)).contains(Standing.WAITING);
@@ -38,7 +38,7 @@ class ApprovalsTest {
     }
 
     @Test
-    void everyFieldIsPartOfWhatIsApproved() {
+    void everyFieldAffectsTheHash() {
         List<ReleaseScope> all = WIDE.scopes();
         assertThat(List.of(
                                 WIDE,
@@ -54,13 +54,13 @@ class ApprovalsTest {
 
     /** The hash is stored in every Jenkins configuration, so changing it would invalidate all approvals. */
     @Test
-    void theHashOfARestrictionStaysWhatItIs() {
+    void restrictionHashIsStable() {
         assertThat(NARROW.hash()).isEqualTo("6affd05af72471fb6c37cfb2043acd9b0d88f7d22b2c0526dc8a7f5866440188");
         assertThat(NARROW.earlierHash()).isEqualTo("f4268252bcce6628ca938575a96207233a69308de6ee389c5fd1a274b2a87fdf");
     }
 
     @Test
-    void whatWasApprovedGoesWithItsFolder() {
+    void approvalFollowsRenamedFolder() {
         for (boolean administrator : List.of(true, false)) {
             Approvals renamed = BOTH.moved("team", "crew", administrator);
             assertThat(standing(renamed, "crew", NARROW)).contains(Standing.APPROVED);
@@ -72,18 +72,18 @@ class ApprovalsTest {
     }
 
     @Test
-    void whoLeavesANarrowerFolderNeedsAnAdministrator() {
+    void movingOutOfRestrictedFolderRequiresAdministrator() {
         assertThat(standing(BOTH.moved("team/web", "web", true), "web", WIDE)).contains(Standing.APPROVED);
-        Approvals fled = BOTH.moved("team/web", "web", false);
-        assertThat(standing(fled, "web", WIDE)).contains(Standing.WAITING);
-        assertThat(standing(fled, "web", null)).contains(Standing.GONE);
-        assertThat(standing(fled, "team", NARROW)).contains(Standing.APPROVED);
+        Approvals movedOut = BOTH.moved("team/web", "web", false);
+        assertThat(standing(movedOut, "web", WIDE)).contains(Standing.WAITING);
+        assertThat(standing(movedOut, "web", null)).contains(Standing.GONE);
+        assertThat(standing(movedOut, "team", NARROW)).contains(Standing.APPROVED);
         assertThat(standing(BOTH.moved("team/web", "team/inner/web", false), "team/inner/web", WIDE))
                 .contains(Standing.APPROVED);
     }
 
     @Test
-    void aFolderThatIsMadeAnewIsApprovedOfNothing() {
+    void recreatedFolderHasNoApproval() {
         Approvals left = BOTH.deleted("team");
         assertThat(standing(left, "team", NARROW)).contains(Standing.WAITING);
         assertThat(standing(left, "team/web", WIDE)).contains(Standing.WAITING);

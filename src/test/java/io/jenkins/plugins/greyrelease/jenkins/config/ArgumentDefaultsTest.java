@@ -13,8 +13,8 @@ class ArgumentDefaultsTest {
             "app", "cart", "clusters", List.of("gd9-a", "nh-a"), "batches", "1, rest", "approvers", List.of("leads"));
 
     @Test
-    void whatTheStepIsToldWins() {
-        assertThat(ArgumentDefaults.under(StepCatalog.CANARY_BATCH, JOB, Map.of("app", "web", "batches", List.of(2))))
+    void explicitArgumentsOverrideDefaults() {
+        assertThat(ArgumentDefaults.merge(StepCatalog.CANARY_BATCH, JOB, Map.of("app", "web", "batches", List.of(2))))
                 .isEqualTo(Map.of("app", "web", "clusters", List.of("gd9-a", "nh-a"), "batches", List.of(2)));
     }
 
@@ -24,27 +24,27 @@ class ArgumentDefaultsTest {
         given.put("app", " ");
         given.put("clusters", null);
         given.put("namespace", null);
-        assertThat(ArgumentDefaults.under(StepCatalog.CANARY_BATCH, JOB, given))
+        assertThat(ArgumentDefaults.merge(StepCatalog.CANARY_BATCH, JOB, given))
                 .containsEntry("app", "cart")
                 .containsEntry("clusters", List.of("gd9-a", "nh-a"))
                 .containsEntry("namespace", null);
     }
 
     @Test
-    void aStepTakesOnlyWhatItHasAParameterFor() {
-        assertThat(ArgumentDefaults.under(StepCatalog.MANUAL_APPROVAL, JOB, Map.of("message", "go on?")))
+    void defaultsApplyOnlyToParametersOfTheStep() {
+        assertThat(ArgumentDefaults.merge(StepCatalog.MANUAL_APPROVAL, JOB, Map.of("message", "go on?")))
                 .isEqualTo(Map.of("message", "go on?", "approvers", List.of("leads")));
     }
 
     @Test
-    void aRollbackDoesNotTakeTheBatchesOfReleases() {
-        assertThat(ArgumentDefaults.under(StepCatalog.ROLLBACK, JOB, Map.of()))
+    void rollbackIgnoresDefaultBatches() {
+        assertThat(ArgumentDefaults.merge(StepCatalog.ROLLBACK, JOB, Map.of()))
                 .isEqualTo(Map.of("app", "cart", "clusters", List.of("gd9-a", "nh-a")));
     }
 
     @Test
-    void keepsWhatNoParameterIsCalledSoThatTheStepCanRefuseIt() {
-        assertThat(ArgumentDefaults.under(StepCatalog.ROLLBACK, JOB, Map.of("batch", 1)))
+    void unknownArgumentsArePreservedForValidation() {
+        assertThat(ArgumentDefaults.merge(StepCatalog.ROLLBACK, JOB, Map.of("batch", 1)))
                 .containsEntry("batch", 1);
     }
 }

@@ -9,7 +9,7 @@ class AuthorNamesTest {
     private final Problems problems = new Problems();
 
     @Test
-    void anAddressIsNamedAloneOrWithItsDomain() {
+    void emailIsMappedIndividuallyOrByDomain() {
         AuthorNames names = AuthorNames.of("@corp.example,\nEve@home.example=ESmith a@corp.example=other", problems);
         assertThat(problems.found()).isEmpty();
         assertThat(names.user("Alice@Corp.example")).contains("alice");
@@ -22,7 +22,7 @@ class AuthorNamesTest {
     }
 
     @Test
-    void whatNamesNobodyIsSaidAndLeftOut() {
+    void invalidMappingsAreReportedAndSkipped() {
         AuthorNames names = AuthorNames.of("corp.example eve= =eve eve@x=e eve@x=f", problems);
         assertThat(problems.found())
                 .hasSize(4)

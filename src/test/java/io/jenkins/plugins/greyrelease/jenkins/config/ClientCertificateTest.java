@@ -28,7 +28,7 @@ class ClientCertificateTest {
     }
 
     @Test
-    void becomesPemTextsOfTheWholeChainAndTheKey() throws Exception {
+    void convertsChainAndKeyToPem() throws Exception {
         KeyStore store = store();
         ClientCertificate pair = ClientCertificate.of(store, PASSWORD);
         assertThat(CertificateFactory.getInstance("X.509")
@@ -46,7 +46,7 @@ class ClientCertificateTest {
     }
 
     @Test
-    void aStoreThatCannotBeReadOrHoldsNoKeyIsRefusedWithoutItsPassword() throws Exception {
+    void unreadableOrKeylessStoreIsRejectedWithoutLeakingPassword() throws Exception {
         KeyStore store = store();
         assertThatThrownBy(() -> ClientCertificate.of(store, "wrong-password".toCharArray()))
                 .isInstanceOf(IllegalStateException.class)

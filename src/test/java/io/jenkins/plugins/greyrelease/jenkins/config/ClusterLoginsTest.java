@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 
 /** Tokens and client certificates require Jenkins' secret storage, so the tests that start Jenkins cover them. */
 class ClusterLoginsTest {
-    private final Map<String, StandardCredentials> kept = new HashMap<>();
-    private final ClusterLogins logins = new ClusterLogins(id -> Optional.ofNullable(kept.get(id)));
+    private final Map<String, StandardCredentials> stored = new HashMap<>();
+    private final ClusterLogins logins = new ClusterLogins(id -> Optional.ofNullable(stored.get(id)));
 
     private static ClusterSpec cluster(String access) {
         return FleetReader.read("fleet.yaml", "clusters: [{name: gd9-a, " + access + "}]")
@@ -28,21 +28,21 @@ class ClusterLoginsTest {
                 .get(0);
     }
 
-    private void keep(String id, String content) {
-        kept.put(id, new KeptFile(id, content));
+    private void store(String id, String content) {
+        stored.put(id, new KeptFile(id, content));
     }
 
     @Test
-    void aKubeconfigIsReadAsItIsKeptAtThatMoment() {
+    void kubeconfigIsRereadOnEveryUse() {
         ClusterSpec cluster = cluster("context: gd9, credentials: kube");
-        keep("kube", "one");
+        store("kube", "one");
         assertThat(logins.of(cluster)).isEqualTo(new ClusterLogin.Kubeconfig("one", "gd9"));
-        keep("kube", "two");
+        store("kube", "two");
         assertThat(logins.of(cluster)).isEqualTo(new ClusterLogin.Kubeconfig("two", "gd9"));
     }
 
     @Test
-    void credentialsThatWereDeletedAreNamed() {
+    void deletedCredentialsAreReportedById() {
         assertThatThrownBy(() -> logins.of(cluster("server: 'https://a.example', credentials: gd9-token")))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessage("there are no credentials 'gd9-token' that Jenkins itself may use: they were deleted, or"
@@ -50,15 +50,15 @@ class ClusterLoginsTest {
     }
 
     @Test
-    void credentialsOfAKindThatDoesNotFitAreRefused() {
-        keep("kube", "apiVersion: v1");
+    void credentialsOfWrongTypeAreRejected() {
+        store("kube", "apiVersion: v1");
         assertThatThrownBy(() -> logins.of(cluster("server: 'https://a.example', credentials: kube")))
                 .hasMessageContaining("'kube' are neither a token (secret text) nor a client certificate");
     }
 
     @Test
-    void aFileThatCannotBeReadSaysSoWithoutItsContent() {
-        keep("kube", null);
+    void unreadableFileIsReportedWithoutItsContent() {
+        store("kube", null);
         assertThatThrownBy(() -> logins.of(cluster("context: gd9, credentials: kube")))
                 .hasMessage("the kubeconfig file of the credentials 'kube' cannot be read (IOException)");
     }

@@ -62,14 +62,14 @@ class ConnectionCheckTest {
     }
 
     @Test
-    void saysWhatTheClusterRunsAndWhereReleasesArePossible() throws Exception {
-        assertThat(check(TOKEN, "shop, web").words())
+    void reportsVersionAndUsableNamespaces() throws Exception {
+        assertThat(check(TOKEN, "shop, web").describe())
                 .matches("Kubernetes v1\\.\\d+\\S*; releases are possible in shop, web");
-        assertThat(check(TOKEN, "").words()).endsWith("; releases are possible in all namespaces");
+        assertThat(check(TOKEN, "").describe()).endsWith("; releases are possible in all namespaces");
     }
 
     @Test
-    void saysThatNobodyProvesToBeTheCluster() throws Exception {
+    void warnsAboutInsecureSkipTlsVerify() throws Exception {
         String kubeconfig = """
             contexts: [{name: gd9-a, context: {cluster: one, user: me}}]
             clusters: [{name: one, cluster: {server: "%s", insecure-skip-tls-verify: true}}]
@@ -77,13 +77,13 @@ class ConnectionCheckTest {
             """.formatted(server.url("gd9-a"), TOKEN);
         ConnectionCheck check = check(new ClusterLogin.Kubeconfig(kubeconfig, "gd9-a"), "shop");
         assertThat(check.good()).isTrue();
-        assertThat(check.words())
+        assertThat(check.describe())
                 .contains("releases are possible in shop; insecure-skip-tls-verify is set: others in the network can")
                 .doesNotContain(TOKEN);
     }
 
     @Test
-    void saysWhichRightsAreMissing() throws Exception {
+    void reportsMissingPermissions() throws Exception {
         simulated
                 .cluster("gd9-a")
                 .server()
@@ -91,7 +91,7 @@ class ConnectionCheckTest {
                 .deny(SimulatedClusterPort.WHO, new Rbac.Rule(Rbac.ANY, "deployments", "web"));
         ConnectionCheck check = check(TOKEN, "shop, web");
         assertThat(check.good()).isFalse();
-        assertThat(check.words())
+        assertThat(check.describe())
                 .contains("but releases are not possible: no right to get, list, watch, create, patch, delete"
                         + " deployments.apps in namespace web, needed to make, scale and remove the canary. To help,"
                         + " apply examples/rbac/release.yaml and bind ClusterRole grey-release to grey-release")
@@ -99,7 +99,7 @@ class ConnectionCheckTest {
     }
 
     @Test
-    void saysThatTheCredentialsAreRefusedWithoutNamingThem() {
+    void reportsRejectedCredentialsWithoutLeakingThem() {
         assertThatThrownBy(() -> check("guessed", "shop"))
                 .hasCauseInstanceOf(KubeException.class)
                 .hasMessageContaining("cluster gd9-a: ask for its version: 401")

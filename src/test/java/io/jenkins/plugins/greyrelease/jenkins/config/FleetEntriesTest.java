@@ -29,14 +29,14 @@ class FleetEntriesTest {
     }
 
     @Test
-    void nothingTypedIsAFleetWithoutClusters() {
-        FleetSpec spec = new FleetEntries().reading().spec();
+    void emptyFormYieldsFleetWithoutClusters() {
+        FleetSpec spec = new FleetEntries().parse().spec();
         assertThat(spec.clusters()).isEmpty();
         assertThat(spec.jira()).isEmpty();
     }
 
     @Test
-    void becomesWhatTheFileWouldBecome() {
+    void entriesAreConvertedLikeFleetYaml() {
         ClusterEntry server = new ClusterEntry(" gd9-a ");
         server.setIdc("gd9");
         server.setLabels("stage=prod, tier=1");
@@ -54,7 +54,7 @@ class FleetEntriesTest {
         ServiceEntry jira = new ServiceEntry("https://jira.example");
         jira.setAccounts("asmith=alice\nbob=bob");
         entries.setJira(jira);
-        FleetSpec spec = entries.reading().spec();
+        FleetSpec spec = entries.parse().spec();
         ClusterSpec first = spec.clusters().get(0);
         assertThat(first.name()).isEqualTo("gd9-a");
         assertThat(first.labels()).isEqualTo(Map.of("stage", "prod", "tier", "1"));
@@ -70,7 +70,7 @@ class FleetEntriesTest {
     }
 
     @Test
-    void whoIsNotifiedIsReadAndWhatIsWrongWithItIsSaid() {
+    void notificationEntriesAreParsedAndValidated() {
         NotifyEntry ops = new NotifyEntry(" ops ", "https://ops.example/hook");
         ops.setSecretId("ops-secret");
         ops.setEvents(List.of("failed, ended"));
@@ -78,7 +78,7 @@ class FleetEntriesTest {
         wrong.setEvents(List.of("batch-dome"));
         FleetEntries entries = new FleetEntries();
         entries.setNotify(List.of(ops));
-        assertThat(entries.copy().reading().spec().notifications())
+        assertThat(entries.copy().parse().spec().notifications())
                 .containsExactly(new FleetSpec.NotifySpec(
                         "ops",
                         "json",
@@ -90,7 +90,7 @@ class FleetEntriesTest {
                         new TreeMap<>()));
         wrong.setAccounts("U1=alice");
         entries.setNotify(List.of(ops, wrong));
-        assertThat(entries.reading().problems())
+        assertThat(entries.parse().problems())
                 .anyMatch(p -> p.startsWith("notify[1].name: 'OPS' differs from 'ops' by letter case only"))
                 .anyMatch(p -> p.startsWith("notify[1].url: 'ops.example' is no address"))
                 .anyMatch(p ->
@@ -100,10 +100,10 @@ class FleetEntriesTest {
     }
 
     @Test
-    void saysEverythingThatIsWrongTogether() {
+    void reportsAllProblemsTogether() {
         FleetEntries entries = entries(cluster("a"), cluster("A"), new ClusterEntry(null));
         entries.setSonarqube(new ServiceEntry("sonar"));
-        assertThat(entries.reading().problems())
+        assertThat(entries.parse().problems())
                 .hasSize(4)
                 .anyMatch(p -> p.startsWith("clusters[1].name: 'A' differs"))
                 .anyMatch(p -> p.equals("clusters[2].name: is missing"))
@@ -112,7 +112,7 @@ class FleetEntriesTest {
     }
 
     @Test
-    void oneWrongEntryIsNamedAndAllOthersAreWhatTheyWere() {
+    void invalidEntryIsReportedAndDoesNotAffectOthers() {
         ClusterEntry wrong = new ClusterEntry("b");
         wrong.setIdc("gd9");
         wrong.setServer("b.example");
@@ -120,68 +120,70 @@ class FleetEntriesTest {
         FleetEntries entries = entries(cluster("a"), wrong, cluster("c"));
         entries.setJira(new ServiceEntry("https://jira.example"));
         entries.setSonarqube(new ServiceEntry("sonar.example"));
-        FleetSpec spec = entries.reading().spec();
+        FleetSpec spec = entries.parse().spec();
         assertThat(spec.clusters()).extracting(ClusterSpec::name).containsExactly("a", "b", "c");
         assertThat(spec.clusters().get(0))
-                .isEqualTo(entries(cluster("a")).reading().spec().clusters().get(0));
+                .isEqualTo(entries(cluster("a")).parse().spec().clusters().get(0));
         assertThat(spec.clusters().get(1).idc()).isEqualTo("gd9");
-        assertThat(refusal(spec.clusters().get(1)))
+        assertThat(loginError(spec.clusters().get(1)))
                 .startsWith("it is configured wrongly: server: 'b.example' is no address, such as")
                 .endsWith(
                         "; mend it under Manage Jenkins, System, Grey Release, or where Configuration as Code has it");
         assertThat(spec.jira().orElseThrow().wrong()).isEmpty();
-        assertThat(spec.sonarqube().orElseThrow().wrong().orElseThrow().words()).contains("url: 'sonar.example' is no");
+        assertThat(spec.sonarqube().orElseThrow().wrong().orElseThrow().describe())
+                .contains("url: 'sonar.example' is no");
     }
 
-    private static String refusal(ClusterSpec cluster) {
+    private static String loginError(ClusterSpec cluster) {
         return catchThrowable(() -> new ClusterLogins(id -> Optional.empty()).of(cluster))
                 .getMessage();
     }
 
     @Test
-    void buildsMayNameAClusterThatIsGone() {
+    void unknownBuildClusterBlocksOnlyBuildsInThatCluster() {
         BuildsEntry builds = new BuildsEntry("old");
         builds.setNamespace("tools");
         builds.setImage("harbor.example/buildkit:1");
         FleetEntries entries = entries(cluster("a"));
         entries.setBuilds(builds);
-        assertThat(entries.reading().problems()).containsExactly("builds.cluster: no cluster is named 'old'");
-        FleetSpec.BuildsSpec read = entries.reading().spec().builds().orElseThrow();
-        assertThat(read.obstacle(false).orElseThrow().words()).contains("cluster: no cluster is named 'old'");
-        assertThat(read.obstacle(true)).as("a step that names another cluster").isEmpty();
+        assertThat(entries.parse().problems()).containsExactly("builds.cluster: no cluster is named 'old'");
+        FleetSpec.BuildsSpec read = entries.parse().spec().builds().orElseThrow();
+        assertThat(read.blockingErrors(false).orElseThrow().describe()).contains("cluster: no cluster is named 'old'");
+        assertThat(read.blockingErrors(true))
+                .as("a step that names another cluster")
+                .isEmpty();
     }
 
     @Test
-    void anEntryInWhichNothingIsSetIsNone() {
+    void blankEntryIsIgnored() {
         FleetEntries entries = new FleetEntries();
         entries.setBuilds(new BuildsEntry(null));
         entries.setJira(new ServiceEntry(" "));
-        assertThat(entries.reading().problems()).isEmpty();
-        assertThat(entries.reading().spec())
-                .isEqualTo(new FleetEntries().reading().spec());
+        assertThat(entries.parse().problems()).isEmpty();
+        assertThat(entries.parse().spec()).isEqualTo(new FleetEntries().parse().spec());
     }
 
     @Test
-    void whatCannotBeToldApartIsWrongOnBothSides() {
+    void duplicateEntriesAreBothInvalid() {
         ClusterEntry twin = cluster("a");
         twin.setLabels("stage=test");
         FleetEntries entries = entries(cluster("a"), twin, cluster("b"), new ClusterEntry(null));
         entries.setRegistries(List.of(
                 new RegistryEntry("one", "https://harbor.example"),
                 new RegistryEntry("two", "https://HARBOR.example/")));
-        FleetSpec spec = entries.reading().spec();
+        FleetSpec spec = entries.parse().spec();
         assertThat(spec.clusters()).extracting(ClusterSpec::name).containsExactly("a", "clusters[1]", "b");
-        assertThat(refusal(spec.clusters().get(0))).contains("clusters[1].name: 'a' is there twice");
-        assertThat(refusal(spec.clusters().get(1))).contains("name: 'a' is there twice");
+        assertThat(loginError(spec.clusters().get(0))).contains("clusters[1].name: 'a' is there twice");
+        assertThat(loginError(spec.clusters().get(1))).contains("name: 'a' is there twice");
         assertThat(spec.clusters().get(2).access()).contains(new Access.InCluster());
         assertThat(spec.registries()).allMatch(each -> each.wrong().isPresent());
     }
 
     @Test
-    void aClusterWhoseLabelsCannotBeReadMayBeTheOneThatALabelMeans() {
+    void labelSelectorIncludesClusterWithUnparsableLabels() {
         ClusterEntry wrong = cluster("b");
         wrong.setLabels("stage");
-        List<ClusterSpec> fleet = entries(cluster("a"), wrong).reading().spec().clusters();
+        List<ClusterSpec> fleet = entries(cluster("a"), wrong).parse().spec().clusters();
         assertThat(ClusterSelection.of(fleet, List.of("stage:prod")))
                 .extracting(ClusterSpec::name)
                 .containsExactly("b");
@@ -191,19 +193,19 @@ class FleetEntriesTest {
     }
 
     @Test
-    void nothingInPlaceOfAnEntryIsPassedOver() {
+    void nullEntriesAreSkipped() {
         FleetEntries entries = new FleetEntries();
         entries.setClusters(Arrays.asList(null, cluster("a")));
         entries.setRegistries(null);
         entries.setNotify(Arrays.asList((NotifyEntry) null));
-        assertThat(entries.reading().problems()).isEmpty();
+        assertThat(entries.parse().problems()).isEmpty();
         ClusterEntry entry = cluster("b");
         entry.setNamespaces(Arrays.asList("shop", null));
         assertThat(entry.getNamespaces()).containsExactly("shop");
     }
 
     @Test
-    void addressesAreKeptWithoutPasswords() {
+    void urlsAreStoredWithoutPasswords() {
         assertThat(new RegistryEntry("r", "https://bob:secret@harbor.example").getUrl())
                 .doesNotContain("secret")
                 .endsWith("@harbor.example");
@@ -212,11 +214,11 @@ class FleetEntriesTest {
         assertThat(new ServiceEntry("https://jira.example/a@b").getUrl()).isEqualTo("https://jira.example/a@b");
         FleetEntries entries = new FleetEntries();
         entries.setRegistries(List.of(new RegistryEntry("r", "https://bob:secret@harbor.example")));
-        assertThat(entries.reading().problems()).singleElement().asString().contains("has a user or password in it");
+        assertThat(entries.parse().problems()).singleElement().asString().contains("has a user or password in it");
     }
 
     @Test
-    void aCopyCanBeChangedWithoutTheFirst() {
+    void changingCopyDoesNotAffectOriginal() {
         FleetEntries entries = entries(cluster("a"));
         FleetEntries copy = entries.copy();
         copy.setClusters(List.of());
@@ -226,7 +228,7 @@ class FleetEntriesTest {
     }
 
     @Test
-    void aFieldIsCheckedByTheRulesOfTheWhole() {
+    void singleFieldIsValidatedByFleetRules() {
         ClusterEntry entry = new ClusterEntry("a b");
         entry.setServer("gd9-a");
         assertThat(FieldChecks.entry("clusters", entry.values(), "name"))

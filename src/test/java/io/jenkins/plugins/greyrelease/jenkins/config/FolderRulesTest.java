@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** Tests what a job may do under different combinations of folder restrictions. */
 class FolderRulesTest {
     private static final Policy OPEN = new Policy(false, false);
-    private static final Policy BOUND = new Policy(false, true);
+    private static final Policy REGISTRIES_NAMED = new Policy(false, true);
     private static final Wish RELEASE = new Wish("shop", List.of(ClusterSpec.simulated("gd9-a")), List.of());
     private static final Wish PUSH = new Wish("", List.of(), List.of("test/shop/cart"));
     private static final Wish DOCKERFILE =
@@ -33,32 +33,33 @@ class FolderRulesTest {
     }
 
     @Test
-    void nothingIsRefusedForRegistriesBeforeSomeRestrictionNamesOne() {
-        FolderRules silent = under(folder("team"));
-        assertThat(silent.problems(PUSH, OPEN)).isEmpty();
-        assertThat(silent.untold(PUSH, OPEN)).isTrue();
+    void pushesAreAllowedUntilAnyRestrictionListsRegistries() {
+        FolderRules withoutRegistries = under(folder("team"));
+        assertThat(withoutRegistries.problems(PUSH, OPEN)).isEmpty();
+        assertThat(withoutRegistries.isPushAllowedByDefault(PUSH, OPEN)).isTrue();
 
-        assertThat(silent.problems(PUSH, BOUND))
+        assertThat(withoutRegistries.problems(PUSH, REGISTRIES_NAMED))
                 .containsExactly(
                         "no folder above 'team/cart' says to which registries its jobs may push; an administrator can"
                                 + " add 'test/shop/cart', or the beginning of it, in the configuration of folder 'team',"
                                 + " under Grey Release");
-        assertThat(silent.untold(PUSH, BOUND)).isFalse();
-        assertThat(under().problems(PUSH, BOUND)).isEmpty();
+        assertThat(withoutRegistries.isPushAllowedByDefault(PUSH, REGISTRIES_NAMED))
+                .isFalse();
+        assertThat(under().problems(PUSH, REGISTRIES_NAMED)).isEmpty();
     }
 
     @Test
     void everyFolderThatNamesRegistriesHasToAllowAPush() {
-        assertThat(under(folder("team/web"), folder("team", "test/shop")).problems(PUSH, BOUND))
+        assertThat(under(folder("team/web"), folder("team", "test/shop")).problems(PUSH, REGISTRIES_NAMED))
                 .isEmpty();
         assertThat(under(folder("team/web", "test/web"), folder("team", "test/shop", "gd9"))
-                        .problems(PUSH, BOUND))
+                        .problems(PUSH, REGISTRIES_NAMED))
                 .containsExactly("folder 'team/web' allows no push to test/shop/cart; it allows test/web");
     }
 
     @Test
-    void whereDockerfilesAreBuiltIsAskedOfAllButThoseOfBefore() {
-        assertThat(under(folder("team", "test")).problems(DOCKERFILE, BOUND))
+    void buildClusterMustBeAllowedExceptByLegacyRestrictions() {
+        assertThat(under(folder("team", "test")).problems(DOCKERFILE, REGISTRIES_NAMED))
                 .singleElement()
                 .asString()
                 .startsWith(
@@ -71,7 +72,7 @@ class FolderRulesTest {
     }
 
     @Test
-    void whatNoAdministratorStandsBehindAllowsNothing() {
+    void unapprovedRestrictionAllowsNothing() {
         for (Standing standing : List.of(Standing.WAITING, Standing.GONE)) {
             FolderRules rules = under(folder("team", standing, List.of("test"), List.of()), folder("outer"));
             assertThat(rules.problems(RELEASE, OPEN))
@@ -85,14 +86,14 @@ class FolderRulesTest {
     }
 
     @Test
-    void aJobThatIsPartOfAnotherIsRefused() {
+    void jobNestedInAnotherJobIsRejected() {
         FolderRules promotion = new FolderRules("cart/promote", false, List.of());
         assertThat(promotion.problems(RELEASE, OPEN)).singleElement().asString().contains("'cart/promote' is part of");
         assertThat(promotion.problems(PUSH, OPEN)).hasSize(1);
     }
 
     @Test
-    void onlyRestrictedFoldersMayDoAnything() {
+    void strictPolicyRejectsJobsOutsideRestrictedFolders() {
         Policy strict = new Policy(true, false);
         assertThat(under().problems(RELEASE, strict)).singleElement().asString().startsWith("no folder above");
         assertThat(under().problems(PUSH, strict)).hasSize(1);
@@ -100,7 +101,7 @@ class FolderRulesTest {
     }
 
     @Test
-    void theVotersOfAllFoldersAboveCount() {
+    void voterMustBeAllowedByEveryFolder() {
         FolderRules rules = under(
                 folder("team/web", Standing.APPROVED, List.of(), List.of("alice", "leads")),
                 folder("team", Standing.APPROVED, List.of(), List.of("leads")),

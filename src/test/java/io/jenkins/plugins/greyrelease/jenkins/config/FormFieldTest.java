@@ -16,7 +16,7 @@ class FormFieldTest {
 
     /** Forms show labels, so a user would not find a field by a parameter name such as 'into'. */
     @Test
-    void aFormNamesFieldsByTheirLabels() {
+    void helpRefersToFieldsByLabel() {
         assertThat(FormField.of(StepCatalog.BUILD_IMAGE, "configInto").placeholder(Language.ENGLISH))
                 .isEqualTo("that of “Folder for the artifact in the image”");
         for (StepSpec spec : StepCatalog.all()) {
@@ -29,7 +29,7 @@ class FormFieldTest {
     }
 
     @Test
-    void aSwitchWhoseDefaultIsNotFalseCanBeLeftOut() {
+    void booleanWithoutFalseDefaultIsDropDownWithUnsetOption() {
         FormField reboots = FormField.of(NodeMaintenanceArgs.SPEC, "reboots");
         assertThat(reboots.isBox("")).isFalse();
         assertThat(reboots.choices("", Language.ENGLISH)).hasSize(3).endsWith("true", "false");
@@ -47,14 +47,14 @@ class FormFieldTest {
     }
 
     @Test
-    void clustersAreOfferedWhereClustersAreMeant() {
+    void clusterPickerIsOfferedOnlyForClusterFields() {
         assertThat(FormField.of(ClusterFailoverArgs.SPEC, "to").getPicker()).isEqualTo("clusters");
         assertThat(FormField.of(ClusterFailoverArgs.SPEC, "from").isPicked()).isTrue();
         assertThat(FormField.of(StepCatalog.HARBOR_SYNC, "to").isPicked()).isFalse();
     }
 
     @Test
-    void aBoxSaysTheFirstOfSeveralCases() {
+    void placeholderShowsFirstOfSeveralDefaults() {
         assertThat(FormField.of(StepCatalog.BUILD_IMAGE, "platforms").placeholder(Language.ENGLISH))
                 .isEqualTo("that of the base image …");
     }

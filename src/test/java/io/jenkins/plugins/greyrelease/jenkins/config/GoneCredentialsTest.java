@@ -14,9 +14,9 @@ import org.junit.jupiter.api.Test;
 
 class GoneCredentialsTest {
     private final VirtualTime time = new VirtualTime();
-    private final Set<String> kept = new TreeSet<>(Set.of("token", "harbor"));
-    private final Queue<Runnable> beside = new ArrayDeque<>();
-    private final GoneCredentials gone = new GoneCredentials(kept::contains, beside::add, time);
+    private final Set<String> stored = new TreeSet<>(Set.of("token", "harbor"));
+    private final Queue<Runnable> backgroundTasks = new ArrayDeque<>();
+    private final GoneCredentials gone = new GoneCredentials(stored::contains, backgroundTasks::add, time);
 
     private static FleetSpec fleet() {
         ClusterEntry server = new ClusterEntry("a");
@@ -27,29 +27,29 @@ class GoneCredentialsTest {
         FleetEntries entries = new FleetEntries();
         entries.setClusters(List.of(server));
         entries.setRegistries(List.of(registry));
-        return entries.reading().spec();
+        return entries.parse().spec();
     }
 
     @Test
-    void areLookedForBesideThePagesThatShowThem() {
-        kept.remove("harbor");
+    void missingCredentialsAreLookedUpInBackground() {
+        stored.remove("harbor");
         assertThat(gone.of(fleet())).as("nobody has looked yet").isEmpty();
-        beside.remove().run();
+        backgroundTasks.remove().run();
         assertThat(gone.of(fleet()))
                 .containsExactly("registry gd9: there are no credentials 'harbor' that Jenkins itself may use");
-        assertThat(beside).as("they were looked for just now").isEmpty();
+        assertThat(backgroundTasks).as("they were looked for just now").isEmpty();
     }
 
     @Test
-    void areSeenAgainHalfAMinuteAfterTheyAreBack() {
-        kept.clear();
+    void restoredCredentialsAreDetectedAfterCacheExpires() {
+        stored.clear();
         gone.of(fleet());
-        beside.remove().run();
+        backgroundTasks.remove().run();
         assertThat(gone.of(fleet())).hasSize(2);
-        kept.addAll(List.of("token", "harbor"));
+        stored.addAll(List.of("token", "harbor"));
         time.advance(Duration.ofSeconds(31));
         gone.of(fleet());
-        beside.remove().run();
+        backgroundTasks.remove().run();
         assertThat(gone.of(fleet())).isEmpty();
     }
 }

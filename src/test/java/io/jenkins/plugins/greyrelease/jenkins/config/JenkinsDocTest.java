@@ -41,8 +41,8 @@ class JenkinsDocTest {
     }
 
     @Test
-    void whatItShowsIsAFleetWithoutProblems() throws Exception {
-        FleetAsWritten reading = ((FleetEntries) bound(FleetEntries.class, block())).reading();
+    void documentedExampleIsValidFleet() throws Exception {
+        FleetAsWritten reading = ((FleetEntries) bound(FleetEntries.class, block())).parse();
         assertThat(reading.problems()).isEmpty();
         FleetSpec spec = reading.spec();
         assertThat(spec.clusters()).hasSize(3).allMatch(cluster -> cluster.access()
@@ -55,7 +55,7 @@ class JenkinsDocTest {
     }
 
     @Test
-    void itShowsEverythingThatCanBeSetAndTheConfigurationTakesIt() throws IOException {
+    void documentedExampleCoversEverySetting() throws IOException {
         Set<String> shown = new TreeSet<>();
         block().fieldNames().forEachRemaining(shown::add);
         assertThat(shown).isEqualTo(settable(FleetEntries.class)).isEqualTo(settable(GreyReleaseConfiguration.class));

@@ -35,7 +35,7 @@ class LiveFleetTest {
     }
 
     @Test
-    void aClusterWhoseEntryHasNotChangedStaysTheSameOne() {
+    void unchangedEntryReusesClusterObject() {
         Fleet before = live.of(spec("{name: a, context: a}", "{name: b, context: b}"));
         Fleet after = live.of(spec("{name: b, context: b}", "{name: a, context: other}", "{name: c}"));
         assertThat(after.names()).containsExactly("b", "a", "c");
@@ -45,7 +45,7 @@ class LiveFleetTest {
     }
 
     @Test
-    void aClusterThatComesBackIsOpenedAnew() {
+    void removedAndReaddedClusterIsReopened() {
         Fleet before = live.of(spec("{name: a}", "{name: b}"));
         live.of(spec("{name: b}"));
         assertThat(cluster(live.of(spec("{name: a}", "{name: b}")), "a")).isNotSameAs(cluster(before, "a"));

@@ -9,7 +9,7 @@ class PushScopeTest {
     private static final PushScope SCOPE = new PushScope(List.of("test/shop", "gd9", "*/tools/"));
 
     @Test
-    void allowsWhatLiesInARegistryOrProject() {
+    void allowsRepositoriesUnderRegistryOrProject() {
         assertThat(List.of("test/shop/cart", "test/shop", "gd9/web/cart", "nh/tools/buildkit", "test/tools/x"))
                 .allMatch(SCOPE::allows);
         assertThat(List.of(
@@ -20,7 +20,7 @@ class PushScopeTest {
     }
 
     @Test
-    void namesRegistriesThatThereAreNot() {
+    void reportsUnknownRegistries() {
         assertThat(SCOPE.unknown(List.of("gd9", "nh"))).containsExactly("test");
     }
 }

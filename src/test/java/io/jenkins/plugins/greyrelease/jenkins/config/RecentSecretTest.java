@@ -10,18 +10,18 @@ import org.junit.jupiter.api.Test;
 
 class RecentSecretTest {
     private final VirtualTime time = new VirtualTime();
-    private final List<String> troubles = new ArrayList<>();
-    private int looks;
-    private String there = "s3cret";
+    private final List<String> errors = new ArrayList<>();
+    private int reads;
+    private String stored = "s3cret";
 
-    private final RecentSecret secret = new RecentSecret(this::look, time, e -> troubles.add(e.getMessage()));
+    private final RecentSecret secret = new RecentSecret(this::read, time, e -> errors.add(e.getMessage()));
 
-    private String look() {
-        looks++;
-        if (there == null) {
+    private String read() {
+        reads++;
+        if (stored == null) {
             throw new IllegalStateException("credentials 'sonar-webhook' are gone");
         }
-        return there;
+        return stored;
     }
 
     private String after(Duration wait) {
@@ -30,27 +30,27 @@ class RecentSecretTest {
     }
 
     @Test
-    void aThousandKnocksAreOneLook() {
+    void repeatedRequestsReadSecretOncePerInterval() {
         for (int i = 0; i < 1000; i++) {
             assertThat(secret.get()).isEqualTo("s3cret");
         }
-        assertThat(looks).isEqualTo(1);
-        there = "new";
+        assertThat(reads).isEqualTo(1);
+        stored = "new";
         assertThat(after(Duration.ofSeconds(5))).isEqualTo("new");
-        assertThat(looks).isEqualTo(2);
+        assertThat(reads).isEqualTo(2);
     }
 
     @Test
-    void thatItCannotBeHadIsSaidOnceUntilItCan() {
-        there = null;
+    void readFailureIsReportedOnceUntilRecovery() {
+        stored = null;
         for (int i = 0; i < 10; i++) {
             assertThat(after(Duration.ofSeconds(5))).isEmpty();
         }
-        assertThat(troubles).containsExactly("credentials 'sonar-webhook' are gone");
-        there = "back";
+        assertThat(errors).containsExactly("credentials 'sonar-webhook' are gone");
+        stored = "back";
         assertThat(after(Duration.ofSeconds(5))).isEqualTo("back");
-        there = null;
+        stored = null;
         assertThat(after(Duration.ofSeconds(5))).isEmpty();
-        assertThat(troubles).hasSize(2);
+        assertThat(errors).hasSize(2);
     }
 }

@@ -52,26 +52,26 @@ class RegistryCheckTest {
     }
 
     @Test
-    void credentialsThatAreGoodAreSaidToBe() throws Exception {
+    void validCredentialsAreConfirmed() throws Exception {
         assertThat(check(Optional.of("harbor"), new ServiceLogin.Basic("robot$grey", SECRET)))
                 .isEqualTo("it answers, and takes the credentials");
     }
 
     @Test
-    void aWrongPasswordIsSaidWithoutThePassword() {
+    void wrongPasswordIsReportedWithoutLeakingIt() {
         assertThatThrownBy(() -> check(Optional.of("harbor"), new ServiceLogin.Basic("robot$grey", "not-" + SECRET)))
                 .hasMessageContainingAll("registry gd9", "check the credentials that are configured for registry gd9")
                 .hasMessageNotContainingAny(SECRET, "Basic ");
     }
 
     @Test
-    void whereAnybodyMayReadNoCredentialsAreNeeded() throws Exception {
+    void publicRegistryNeedsNoCredentials() throws Exception {
         harbor.open();
         assertThat(check(Optional.empty(), new ServiceLogin.Anonymous())).isEqualTo("it answers, and lets anybody in");
     }
 
     @Test
-    void credentialsThatAreGoneAreNamed() {
+    void deletedCredentialsAreReportedById() {
         RegistrySpec spec =
                 new RegistrySpec("gd9", "", harbor.url(), Optional.of("gone"), Optional.empty(), Optional.empty());
         RegistryLogins logins = new RegistryLogins(new ServiceLogins(id -> Optional.empty()));
@@ -81,7 +81,7 @@ class RegistryCheckTest {
     }
 
     @Test
-    void whatIsNoRegistryIsSaidToBeNone() {
+    void urlThatIsNotRegistryIsReported() {
         harbor.open();
         RegistrySpec elsewhere = new RegistrySpec(
                 "gd9", "", harbor.url() + "/wiki", Optional.empty(), Optional.empty(), Optional.empty());
@@ -92,7 +92,7 @@ class RegistryCheckTest {
     }
 
     @Test
-    void whatDoesNotAnswerIsNamedWithWhatToCheck() {
+    void unreachableRegistryIsReportedWithHint() {
         served.close();
         assertThatThrownBy(() -> check(Optional.empty(), new ServiceLogin.Anonymous()))
                 .hasMessageContainingAll("registry gd9", "check address, network and proxy of registry gd9");

@@ -26,7 +26,7 @@ class ReleaseScopeTest {
     }
 
     @Test
-    void allowsWhatOneOfTheRulesAllows() {
+    void anyMatchingRuleAllowsRelease() {
         assertThat(problems(
                         "web",
                         new ReleaseScope(List.of("gd9-a"), List.of("shop", "web")),
@@ -38,7 +38,7 @@ class ReleaseScopeTest {
     }
 
     @Test
-    void namesFolderClusterAndWhatIsAllowedForEachClusterThatIsNot() {
+    void denialNamesFolderClusterAndAllowedScopes() {
         assertThat(problems(
                         "web",
                         new ReleaseScope(List.of("stage:test"), List.of()),
@@ -80,21 +80,21 @@ class ReleaseScopeTest {
     }
 
     @Test
-    void aJobThatMayUseNoClusterLearnsWhatIsAllowed() {
+    void errorListsAllowedScopesWhenNoClusterIsAllowed() {
         assertThatThrownBy(() -> visible("web"))
                 .hasMessage("there is no cluster in which this job may use namespace 'web': folder 'team' allows b in"
                         + " namespace shop");
     }
 
     @Test
-    void aJobThatMayUseSomeClustersIsAskedToNameThem() {
+    void jobLimitedToSomeClustersMustSpecifyThem() {
         assertThatThrownBy(() -> ClusterChoice.open(visible("shop"), List.of(), "shop"))
                 .hasMessage("'clusters' is not set, so this step would also use clusters that the folders above this"
                         + " job do not allow. Set 'clusters' to one or more of: b");
     }
 
     @Test
-    void anEmptyFleetSaysWhereClustersAreAdded() {
+    void emptyFleetErrorExplainsWhereToAddClusters() {
         Fleet empty = new Fleet(List.of());
 
         assertThatThrownBy(() -> ClusterChoice.open(empty, List.of(), "shop"))

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class ServiceLoginsTest {
 
     @Test
-    void credentialsThatWereDeletedAreNamed() {
+    void deletedCredentialsAreReportedById() {
         ServiceLogins logins = new ServiceLogins(id -> Optional.empty());
         assertThatThrownBy(() -> logins.of("sonar"))
                 .isInstanceOf(IllegalStateException.class)
@@ -18,7 +18,7 @@ class ServiceLoginsTest {
     }
 
     @Test
-    void credentialsOfAKindThatDoesNotFitAreRefused() {
+    void credentialsOfWrongTypeAreRejected() {
         ServiceLogins logins = new ServiceLogins(id -> Optional.of(new ClusterLoginsTest.KeptFile(id, "content")));
         assertThatThrownBy(() -> logins.of("sonar"))
                 .hasMessageContaining("'sonar' are neither a token (secret text) nor user and password");

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests that using an invalid entry fails with instructions to fix it, and sends no request. */
 class WrongEntriesTest {
-    private static final String MEND =
+    private static final String REMEDY =
             "; mend it under Manage Jenkins, System, Grey Release, or where Configuration as" + " Code has it";
 
     private final Scheduler scheduler = new LiveScheduler(1, failure -> {
@@ -43,51 +43,51 @@ class WrongEntriesTest {
         entries.setRegistries(List.of(upstream, new RegistryEntry("nh", null)));
         entries.setJira(new ServiceEntry("jira"));
         entries.setSonarqube(new ServiceEntry("https://sonar.example:port"));
-        return entries.reading().spec();
+        return entries.parse().spec();
     }
 
-    private static String said(CompletableFuture<?> call) {
+    private static String errorMessage(CompletableFuture<?> call) {
         return catchThrowable(() -> call.get(LastResort.MINUTES, TimeUnit.MINUTES))
                 .getCause()
                 .getMessage();
     }
 
-    private static ServiceLogin nobody(Object whoever) {
-        throw new AssertionError("nobody signs in to " + whoever);
+    private static ServiceLogin unexpectedLogin(Object target) {
+        throw new AssertionError("nobody signs in to " + target);
     }
 
     @Test
-    void aCluster() {
+    void invalidClusterFailsWithRemedy() {
         try (KubernetesFleet live =
                 new KubernetesFleet(fleet(), new ClusterLogins(id -> Optional.empty())::of, scheduler)) {
             Cluster cluster = live.fleet().members().get(0).cluster();
-            assertThat(said(cluster.get(Kind.DEPLOYMENT, "shop", "cart")))
+            assertThat(errorMessage(cluster.get(Kind.DEPLOYMENT, "shop", "cart")))
                     .isEqualTo("cluster gd9-a: sign in: it is configured wrongly: credentialsId: is missing; a 'server'"
-                            + " needs the id of its token or client certificate" + MEND);
+                            + " needs the id of its token or client certificate" + REMEDY);
         }
     }
 
     @Test
-    void aRegistry() {
+    void invalidRegistryFailsWithRemedy() {
         Registries registries = new LiveRegistries(
-                        HttpClient::newBuilder, WrongEntriesTest::nobody, scheduler, new RandomIds())
+                        HttpClient::newBuilder, WrongEntriesTest::unexpectedLogin, scheduler, new RandomIds())
                 .of(fleet().registries(), "");
-        assertThat(said(registries.byName("gd9").registry().resolve("shop/cart", "2")))
+        assertThat(errorMessage(registries.byName("gd9").registry().resolve("shop/cart", "2")))
                 .isEqualTo("registry gd9: sign in: it is configured wrongly: upstream: no registry is named 'test'"
-                        + MEND);
-        assertThat(said(registries.byName("nh").registry().ping())).contains("url: is missing" + MEND);
+                        + REMEDY);
+        assertThat(errorMessage(registries.byName("nh").registry().ping())).contains("url: is missing" + REMEDY);
     }
 
     @Test
-    void jiraAndSonarqube() {
+    void invalidJiraFailsWithConfigurationError() {
         ExternalServices services = new LiveServices(
                         HttpClient::newBuilder,
-                        WrongEntriesTest::nobody,
+                        WrongEntriesTest::unexpectedLogin,
                         scheduler,
                         new RandomIds(),
                         Extensions.INCLUDED)
                 .of(fleet(), "");
-        assertThat(said(services.jira().orElseThrow().isCloud()))
+        assertThat(errorMessage(services.jira().orElseThrow().isCloud()))
                 .contains("it is configured wrongly: url: 'jira' is no");
     }
 }

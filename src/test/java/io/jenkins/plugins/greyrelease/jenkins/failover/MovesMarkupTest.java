@@ -37,7 +37,7 @@ class MovesMarkupTest {
     }
 
     @Test
-    void storedMovesAreReadAgain() {
+    void storedMovesRoundTrip() {
         assertThat(MovesJson.read(MovesJson.write(ALL_STATES))).isEqualTo(ALL_STATES);
         assertThat(MovesJson.read("""
                 [{"app":"shop/cart","from":"east","to":"west","pods":4,"state":"SOURCE_OFF","message":""}]"""))

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class BlockingWaitTest {
-    private static final StepOutcome BACK = new StepOutcome(Status.ABORTED, "rolled back", Map.of());
+    private static final StepOutcome ROLLED_BACK = new StepOutcome(Status.ABORTED, "rolled back", Map.of());
 
     private final CompletableFuture<StepOutcome> end = new CompletableFuture<>();
     private final BlockingWait waiting = new BlockingWait(end);
@@ -33,13 +33,13 @@ class BlockingWaitTest {
     }
 
     @Test
-    void anInterruptStopsTheReleaseOnBehalfOfWhoDidItAndTheWaitGoesOn() throws InterruptedException {
+    void firstInterruptAbortsReleaseAndKeepsWaiting() throws InterruptedException {
         Thread.currentThread().interrupt();
         StepOutcome outcome = waiting.outcome(() -> "Aborted by ann", by -> {
             aborted.add(by);
-            end.complete(BACK);
+            end.complete(ROLLED_BACK);
         });
-        assertThat(outcome).isEqualTo(BACK);
+        assertThat(outcome).isEqualTo(ROLLED_BACK);
         assertThat(waiting.wasInterrupted()).isTrue();
         assertThat(aborted).containsExactly("Aborted by ann");
     }

@@ -16,7 +16,7 @@ class ExpansionTest {
     }
 
     @Test
-    void putsValuesIntoTextsAndListsOfThemAndLeavesTheRest() {
+    void expandsStringsAndListsAndLeavesOtherTypesUnchanged() {
         Map<String, Object> given =
                 Map.of("image", "cart:${V}", "batches", List.of(1, "${FIRST}%", "rest"), "maxParallel", 2);
         assertThat(Expansion.of(given, text -> text.replace("${V}", "2.0").replace("${FIRST}", "25")))

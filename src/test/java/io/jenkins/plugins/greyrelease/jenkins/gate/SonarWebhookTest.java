@@ -23,7 +23,7 @@ class SonarWebhookTest {
     }
 
     @Test
-    void onlyTheWebhooksOwnAddressNeedsNoCrumb() throws Exception {
+    void onlyWebhookUrlIsExemptFromCrumb() throws Exception {
         assertThat(excluded("/grey-release-sonarqube/")).isTrue();
         assertThat(excluded("/grey-release-sonarqube")).isTrue();
         assertThat(passed).hasValue(2);

@@ -26,14 +26,14 @@ class BasesMarkupTest {
             Map.of("sh2", "no answer within 30 s"));
 
     private final VirtualTime time = new VirtualTime();
-    private final List<CompletableFuture<BaseReport>> asked = new ArrayList<>();
+    private final List<CompletableFuture<BaseReport>> startedSurveys = new ArrayList<>();
     private final Surveys<BaseReport> surveys = new Surveys<>(
             () -> {
-                asked.add(new CompletableFuture<>());
-                return asked.get(asked.size() - 1);
+                startedSurveys.add(new CompletableFuture<>());
+                return startedSurveys.get(startedSurveys.size() - 1);
             },
             time,
-            BasesMarkup.FRESH);
+            BasesMarkup.CACHE_TTL);
 
     private static BaseFinding finding(String cluster, String app, State state, String version, int behind) {
         return new BaseFinding(
@@ -42,66 +42,66 @@ class BasesMarkupTest {
     }
 
     @Test
-    void thoseBehindStandFirstWithTheClustersThatTheyRunIn() {
-        surveys.look();
-        asked.get(0).complete(REPORT);
-        String page = BasesMarkup.page(surveys.look(), Views.ENGLISH);
+    void outdatedAppsAreListedFirstWithTheirClusters() {
+        surveys.read();
+        startedSurveys.get(0).complete(REPORT);
+        String page = BasesMarkup.page(surveys.read(), Views.ENGLISH);
         assertThat(page)
                 .contains("data-live=\"false\"", "10.1.1, 2 behind", "gd9-a, gd9-b", "registry sh2 did not answer")
                 .contains("tomcat: 10.1.3 is released; 1 container stands on it, 2 do not (2 on 10.1.1)")
                 .contains("&lt;b&gt;cart")
                 .doesNotContain("<b>cart", "sha256", "style=", "<script");
         assertThat(page.indexOf("cart")).isLessThan(page.indexOf("shop/mail"));
-        assertThat(BasesMarkup.json(surveys.look(), null))
+        assertThat(BasesMarkup.json(surveys.read(), null))
                 .contains("\"live\":false", "\"behind\":2", "\"clusters\":[\"gd9-a\",\"gd9-b\"]")
                 .doesNotContain("\"html\"");
     }
 
     @Test
-    void aReportWithoutALineIsAPageToo() {
-        surveys.look();
-        asked.get(0).complete(new BaseReport(List.of(), Map.of("gd9-a", "no answer"), Map.of()));
-        assertThat(BasesMarkup.page(surveys.look(), Views.ENGLISH))
+    void emptyReportRendersWithoutTable() {
+        surveys.read();
+        startedSurveys.get(0).complete(new BaseReport(List.of(), Map.of("gd9-a", "no answer"), Map.of()));
+        assertThat(BasesMarkup.page(surveys.read(), Views.ENGLISH))
                 .contains("cluster gd9-a was not read: no answer")
                 .doesNotContain("<table");
     }
 
     @Test
     void theLastSurveyIsShownWhileTheNextOneRunsAndNoTwoRunAtOnce() {
-        assertThat(surveys.look().running()).isTrue();
-        assertThat(BasesMarkup.page(surveys.look(), Views.ENGLISH)).contains("Clusters and registries are being asked");
-        assertThat(asked).hasSize(1);
-        asked.get(0).complete(REPORT);
-        assertThat(surveys.look().running()).isFalse();
-        time.advance(BasesMarkup.FRESH.minus(Duration.ofSeconds(1)));
-        surveys.look();
-        assertThat(asked).hasSize(1);
+        assertThat(surveys.read().running()).isTrue();
+        assertThat(BasesMarkup.page(surveys.read(), Views.ENGLISH)).contains("Clusters and registries are being asked");
+        assertThat(startedSurveys).hasSize(1);
+        startedSurveys.get(0).complete(REPORT);
+        assertThat(surveys.read().running()).isFalse();
+        time.advance(BasesMarkup.CACHE_TTL.minus(Duration.ofSeconds(1)));
+        surveys.read();
+        assertThat(startedSurveys).hasSize(1);
         time.advance(Duration.ofSeconds(2));
-        assertThat(surveys.look().running()).isTrue();
-        assertThat(surveys.look().report()).contains(REPORT);
-        assertThat(asked).hasSize(2);
+        assertThat(surveys.read().running()).isTrue();
+        assertThat(surveys.read().report()).contains(REPORT);
+        assertThat(startedSurveys).hasSize(2);
     }
 
     @Test
-    void whatWentWrongIsSaidAndTheListOfBeforeStays() {
-        surveys.look();
-        asked.get(0).complete(REPORT);
-        time.advance(BasesMarkup.FRESH);
-        surveys.look();
-        asked.get(1).completeExceptionally(new IllegalStateException("the fleet has two clusters 'gd9-a'"));
-        assertThat(BasesMarkup.page(surveys.look(), Views.ENGLISH))
+    void failedSurveyShowsErrorAndPreviousResult() {
+        surveys.read();
+        startedSurveys.get(0).complete(REPORT);
+        time.advance(BasesMarkup.CACHE_TTL);
+        surveys.read();
+        startedSurveys.get(1).completeExceptionally(new IllegalStateException("the fleet has two clusters 'gd9-a'"));
+        assertThat(BasesMarkup.page(surveys.read(), Views.ENGLISH))
                 .contains("The list could not be made: the fleet has two clusters", "10.1.1, 2 behind");
     }
 
     @Test
-    void aFleetThatCannotBeReadIsSaidToo() {
+    void exceptionWhenStartingSurveyIsReported() {
         Surveys<BaseReport> broken = new Surveys<>(
                 () -> {
                     throw new IllegalStateException("no way to gd9-a");
                 },
                 time,
-                BasesMarkup.FRESH);
-        assertThat(broken.look().problem()).isEqualTo("no way to gd9-a");
-        assertThat(broken.look().running()).isFalse();
+                BasesMarkup.CACHE_TTL);
+        assertThat(broken.read().problem()).isEqualTo("no way to gd9-a");
+        assertThat(broken.read().running()).isFalse();
     }
 }

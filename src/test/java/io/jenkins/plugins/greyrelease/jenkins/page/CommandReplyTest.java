@@ -9,26 +9,26 @@ import org.junit.jupiter.api.Test;
 class CommandReplyTest {
 
     @Test
-    void whatIsDoneIsSaid() throws Exception {
+    void completedCommandReturns200WithMessage() throws Exception {
         CommandReply reply =
                 CommandReply.of(CompletableFuture.completedFuture("cart is paused"), Duration.ofSeconds(1));
         assertThat(reply).isEqualTo(new CommandReply(200, "cart is paused"));
-        assertThat(reply.good()).isTrue();
+        assertThat(reply.isSuccessful()).isTrue();
     }
 
     @Test
-    void aRefusalIsAConflictWithItsReason() throws Exception {
+    void rejectedCommandReturns409WithReason() throws Exception {
         CommandReply reply = CommandReply.of(
                 CompletableFuture.failedFuture(new IllegalStateException("it rolls back")), Duration.ofSeconds(1));
         assertThat(reply).isEqualTo(new CommandReply(409, "it rolls back"));
-        assertThat(reply.good()).isFalse();
+        assertThat(reply.isSuccessful()).isFalse();
     }
 
     @Test
-    void nobodyWaitsForALongAnswer() throws Exception {
+    void slowCommandReturns202() throws Exception {
         CommandReply reply = CommandReply.of(new CompletableFuture<>(), Duration.ofMillis(1));
         assertThat(reply.status()).isEqualTo(202);
-        assertThat(reply.good()).isTrue();
+        assertThat(reply.isSuccessful()).isTrue();
         assertThat(reply.message()).contains("shows what comes of it");
     }
 }

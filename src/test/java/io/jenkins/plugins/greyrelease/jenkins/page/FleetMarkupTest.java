@@ -60,7 +60,7 @@ class FleetMarkupTest {
     }
 
     @Test
-    void versionsThatDifferAndClustersThatAreMissingAreSaid() {
+    void showsVersionDriftAndUnreachableClusters() {
         assertThat(new FleetMarkup(Views.ENGLISH).page(look(fleet)))
                 .contains(
                         "differs from cluster to cluster", "a release is under way", "nh-b is missing: does not answer")
@@ -68,13 +68,13 @@ class FleetMarkupTest {
     }
 
     @Test
-    void itTellsWhatPeopleDidDuringReleasesAndOutsideOfThem() {
+    void showsUserActionsDuringAndOutsideReleases() {
         assertThat(new FleetMarkup(Views.ENGLISH).page(look(fleet)))
                 .contains("paused by carol", "pod cart-5d8f-2xtzk isolated for 4h", "bob");
     }
 
     @Test
-    void aJobSeesItsOwnAppsWhereItReleasesThem() {
+    void jobViewIsLimitedToItsAppsAndClusters() {
         FleetLook own = fleet.only(Map.of(CART, Set.of("gd9-a")));
 
         assertThat(own.versions())
@@ -87,7 +87,7 @@ class FleetMarkupTest {
     }
 
     @Test
-    void allOfItHasAChineseTranslation() {
+    void allTextsHaveChineseTranslation() {
         Set<String> missing = new TreeSet<>();
         FleetLook answered = new FleetLook(fleet.versions(), fleet.releases(), fleet.deeds(), Map.of());
 

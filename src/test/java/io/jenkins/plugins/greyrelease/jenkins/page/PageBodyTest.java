@@ -55,11 +55,11 @@ class PageBodyTest {
                 .toList();
     }
 
-    private static final ReleaseView UNDER_WAY = live(inTheMiddle(Course.FORWARD, "batch 2 of 3 in gd9-b", false));
+    private static final ReleaseView IN_PROGRESS = live(inTheMiddle(Course.FORWARD, "batch 2 of 3 in gd9-b", false));
 
     @Test
-    void tellsWhatIsReleasedWhereAndHowEachClusterStands() throws Exception {
-        String html = page(UNDER_WAY).page(OPERATOR);
+    void showsVersionAndStatusOfEachCluster() throws Exception {
+        String html = page(IN_PROGRESS).page(OPERATOR);
         String text = all(html, "div").get(0).getTextContent();
         assertThat(text)
                 .contains("cart x7f2a", "Under way batch 2 of 3 in gd9-b", "harbor.test.example/shop/cart:2.0", "shop")
@@ -71,7 +71,7 @@ class PageBodyTest {
     }
 
     @Test
-    void nothingInItNeedsAnInlineStyleOrScript() throws Exception {
+    void pageHasNoInlineStyleOrScriptEvenWithHostileText() throws Exception {
         ReleaseStatus hostile = picture(
                 Course.PAUSED,
                 "\"><script>alert(1)</script>",
@@ -92,18 +92,18 @@ class PageBodyTest {
     }
 
     @Test
-    void idsAreUniqueAlsoWithSeveralReleasesAndLabelsAreThere() throws Exception {
+    void idsAreUniqueAndAccessibilityLabelsArePresent() throws Exception {
         ReleaseView other = new ReleaseView(
                 "d4e5f6",
                 "rollback",
                 null,
                 Views.START,
-                UNDER_WAY.picture(),
-                UNDER_WAY.recording(),
-                UNDER_WAY.now(),
+                IN_PROGRESS.picture(),
+                IN_PROGRESS.timeline(),
+                IN_PROGRESS.now(),
                 List.of("gd9-b: batches 2 to 3 of 3"),
                 Optional.empty());
-        String html = page(UNDER_WAY, other).page(OPERATOR);
+        String html = page(IN_PROGRESS, other).page(OPERATOR);
         List<String> ids = new ArrayList<>();
         for (Element each : all(html, "*")) {
             if (each.hasAttribute("id")) {
@@ -118,8 +118,8 @@ class PageBodyTest {
     }
 
     @Test
-    void buttonsAreThoseThatMakeSenseNow() throws Exception {
-        assertThat(buttons(page(UNDER_WAY), OPERATOR))
+    void buttonsMatchReleaseState() throws Exception {
+        assertThat(buttons(page(IN_PROGRESS), OPERATOR))
                 .containsExactly("Pause", "Next batch", "Promote now", "Roll back now", "Abort");
         assertThat(buttons(page(live(inTheMiddle(Course.PAUSED, "paused by alice", true))), OPERATOR))
                 .containsExactly("Resume", "Next batch", "Promote now", "Roll back now", "Abort");
@@ -134,35 +134,35 @@ class PageBodyTest {
     }
 
     @Test
-    void whoPromotesIsToldWhatStaysUnchecked() {
-        assertThat(page(UNDER_WAY).page(OPERATOR)).contains("Left unchecked: gd9-b: batches 2 to 3 of 3.");
+    void promoteConfirmationListsUncheckedBatches() {
+        assertThat(page(IN_PROGRESS).page(OPERATOR)).contains("Left unchecked: gd9-b: batches 2 to 3 of 3.");
         ReleaseControl promote =
                 ReleaseControl.of(ReleaseControl.command("promote-now"), "cart", List.of("gd9-a: batch 3 of 3"));
         assertThat(Confirmation.of("a1b2c3", () -> promote, OPERATOR)).contains("Left unchecked: gd9-a: batch 3 of 3.");
     }
 
     @Test
-    void whoMayNotSteerSeesNoButtons() throws Exception {
-        assertThat(buttons(page(UNDER_WAY), READER)).isEmpty();
-        assertThat(page(UNDER_WAY).page(READER)).contains("gd9-b").doesNotContain("<form");
+    void userWithoutControlPermissionSeesNoButtons() throws Exception {
+        assertThat(buttons(page(IN_PROGRESS), READER)).isEmpty();
+        assertThat(page(IN_PROGRESS).page(READER)).contains("gd9-b").doesNotContain("<form");
     }
 
     @Test
-    void withoutAScriptWhatNeedsASecondThoughtIsAskedOnAPageOfItsOwn() throws Exception {
-        List<Element> buttons = all(page(UNDER_WAY).page(OPERATOR), "button");
+    void withoutJavaScriptConfirmationUsesSeparatePage() throws Exception {
+        List<Element> buttons = all(page(IN_PROGRESS).page(OPERATOR), "button");
         assertThat(buttons.get(0).hasAttribute("formaction")).isFalse();
         assertThat(buttons.subList(1, 4)).allSatisfy(button -> {
             assertThat(button.getAttribute("formaction")).isEqualTo("confirm");
             assertThat(button.getAttribute("formmethod")).isEqualTo("get");
             assertThat(button.getAttribute("data-question")).contains("cart").contains("?");
         });
-        assertThat(all(page(UNDER_WAY).page(OPERATOR), "input"))
+        assertThat(all(page(IN_PROGRESS).page(OPERATOR), "input"))
                 .extracting(each -> each.getAttribute("name") + "=" + each.getAttribute("value"))
                 .containsExactly("release=a1b2c3", "Jenkins-Crumb=c0ffee");
     }
 
     @Test
-    void anEndIsToldByItsOutcomeAndNotByWhatWasSeenLast() {
+    void endedReleaseShowsOutcomeInsteadOfLastStatus() {
         ReleaseView end = ended(
                 inTheMiddle(Course.BACK, "rolls back in all clusters", false),
                 Status.FAILURE,
@@ -174,9 +174,9 @@ class PageBodyTest {
     }
 
     @Test
-    void questionsThatWaitAreNamedWithTheWayToTheirAnswer() throws Exception {
+    void pendingInputsAreListedWithLinks() throws Exception {
         PageBody body = new PageBody(
-                List.of(UNDER_WAY),
+                List.of(IN_PROGRESS),
                 List.of(new PageLink("gd9-b: go on with batch 3?", "Answer", "../input/")),
                 List.of(),
                 true,
@@ -187,27 +187,27 @@ class PageBodyTest {
     }
 
     @Test
-    void aPageWithoutReleasesSaysSo() {
+    void pageWithoutReleasesShowsEmptyMessage() {
         assertThat(page().page(READER)).contains("Nothing was released.");
     }
 
     @Test
-    void ofAHundredClustersThoseInTroubleAreDrawnAndAllOnRequest() throws Exception {
+    void chartsPrioritizeProblemClustersUnlessAllAreRequested() throws Exception {
         ClusterPicture[] hundred = IntStream.range(0, 100)
                 .mapToObj(i -> cluster("c" + i, i < 90 ? 1 : 0, 1, i == 80 ? Part.UNDER_WAY : Part.NEW, i == 80))
                 .toArray(ClusterPicture[]::new);
         ReleaseView view = live(picture(Course.FORWARD, "is paused in c80", hundred));
         String html = page(view).page(READER);
-        assertThat(all(html, "figure")).hasSize(ClusterMarkup.CHARTS);
+        assertThat(all(html, "figure")).hasSize(ClusterMarkup.DEFAULT_CHART_LIMIT);
         assertThat(html).contains("cart in c80", "Drawn are the 12 of 100 clusters", "?charts=all");
-        Viewer curious = new Viewer(Set.of(), "", "", READER.reader(), true);
-        assertThat(all(page(view).page(curious), "figure")).hasSize(100);
-        assertThat(page(view).page(curious)).contains("state?html=true&amp;charts=all");
+        Viewer allChartsViewer = new Viewer(Set.of(), "", "", READER.reader(), true);
+        assertThat(all(page(view).page(allChartsViewer), "figure")).hasSize(100);
+        assertThat(page(view).page(allChartsViewer)).contains("state?html=true&amp;charts=all");
     }
 
     @Test
-    void theJsonHasTheNumbersAndOnRequestTheMarkup() throws Exception {
-        JsonNode data = ManifestJson.MAPPER.readTree(page(UNDER_WAY).json(null));
+    void jsonContainsStateAndOptionallyHtml() throws Exception {
+        JsonNode data = ManifestJson.MAPPER.readTree(page(IN_PROGRESS).json(null));
         assertThat(data.get("live").booleanValue()).isTrue();
         JsonNode release = data.get("releases").get(0);
         assertThat(release.get("course").textValue()).isEqualTo("FORWARD");
@@ -215,7 +215,7 @@ class PageBodyTest {
         assertThat(release.get("clusters").get(1).get("newReady").intValue()).isEqualTo(4);
         assertThat(data.has("html")).isFalse();
         assertThat(ManifestJson.MAPPER
-                        .readTree(page(UNDER_WAY).json(OPERATOR))
+                        .readTree(page(IN_PROGRESS).json(OPERATOR))
                         .get("html")
                         .textValue())
                 .startsWith("<div id=\"grey-content\">")
@@ -223,14 +223,14 @@ class PageBodyTest {
     }
 
     @Test
-    void aTagChangesWithTheContentAndOnlyThen() {
-        String json = page(UNDER_WAY).json(OPERATOR);
-        assertThat(PageBody.tag(json)).isEqualTo(PageBody.tag(page(UNDER_WAY).json(OPERATOR)));
+    void etagChangesOnlyWithContent() {
+        String json = page(IN_PROGRESS).json(OPERATOR);
+        assertThat(PageBody.tag(json)).isEqualTo(PageBody.tag(page(IN_PROGRESS).json(OPERATOR)));
         assertThat(PageBody.tag(json)).isNotEqualTo(PageBody.tag(json + " ")).matches("\"[0-9a-f]{24}\"");
     }
 
     @Test
-    void theDrawingGrowsInStepsSoThatPagesRarelyDiffer() {
+    void chartTimeAxisGrowsInSteps() {
         assertThat(end(1)).isEqualTo(5);
         assertThat(end(50)).isEqualTo(50);
         assertThat(end(51)).isEqualTo(60);
@@ -244,7 +244,7 @@ class PageBodyTest {
                         "canaryBatch",
                         null,
                         Views.START,
-                        UNDER_WAY.picture(),
+                        IN_PROGRESS.picture(),
                         ReleaseTimeline.empty(Views.START),
                         Duration.ofSeconds(now),
                         List.of("gd9-b: batches 2 to 3 of 3"),
@@ -254,19 +254,19 @@ class PageBodyTest {
     }
 
     @Test
-    void writesSamplesToLookAt(@TempDir Path dir) throws Exception {
+    void writesSamplePageForManualReview(@TempDir Path dir) throws Exception {
         Path target = Path.of(System.getProperty("page.samples", dir.toString()));
         PageBody body = new PageBody(
                 List.of(
-                        UNDER_WAY,
+                        IN_PROGRESS,
                         new ReleaseView(
                                 "paused",
                                 "canaryBatch",
                                 null,
                                 Views.START,
                                 inTheMiddle(Course.PAUSED, "paused by alice. Resume to go on", true),
-                                UNDER_WAY.recording(),
-                                UNDER_WAY.now(),
+                                IN_PROGRESS.timeline(),
+                                IN_PROGRESS.now(),
                                 List.of("gd9-b: batches 2 to 3 of 3"),
                                 Optional.empty())),
                 List.of(new PageLink("gd9-b: go on with batch 3?", "Answer", "../input/")),

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 class RunNamesTest {
 
     @Test
-    void aRunInFoldersIsNamedAndFound() {
+    void derivesNameAndUrlOfRunInFolders() {
         assertThat(RunNames.job("shop/web site/cart#12")).isEqualTo("shop/web site/cart");
         assertThat(RunNames.name("shop/web site/cart#12")).isEqualTo("shop » web site » cart #12");
         assertThat(RunNames.url("shop/web site/cart#12")).isEqualTo("/job/shop/job/web%20site/job/cart/12/");

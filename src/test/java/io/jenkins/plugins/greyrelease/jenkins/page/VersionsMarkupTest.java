@@ -18,14 +18,14 @@ class VersionsMarkupTest {
     }
 
     @Test
-    void namesVersionPlaceAndTheRunThatReleasedIt() {
+    void showsVersionClusterAndReleasingRun() {
         assertThat(markup(place("cart:2.0", "shop/cart#12", "")))
                 .contains("cart:2.0", "gd9-a, shop", "href=\"12/grey-release/\"", "#12", "2026-01-05")
                 .doesNotContain("style=", "<script");
     }
 
     @Test
-    void aVersionThatNobodyKnowsIsNotMadeUp() {
+    void unknownVersionIsShownAsUnknown() {
         assertThat(markup(place("", "shop/cart#12", "release x7f2a was rolled back: as before it")))
                 .contains("not known", "release x7f2a was rolled back");
     }
@@ -42,7 +42,7 @@ class VersionsMarkupTest {
     }
 
     @Test
-    void nothingIsShownOfNothing() {
+    void emptyLedgerRendersNothing() {
         assertThat(markup()).isEmpty();
     }
 }

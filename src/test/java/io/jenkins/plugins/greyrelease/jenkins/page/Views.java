@@ -35,8 +35,8 @@ final class Views {
         return Duration.ofSeconds(seconds);
     }
 
-    static ClusterPicture cluster(String name, int batch, int fresh, Part part, boolean paused) {
-        String words =
+    static ClusterPicture cluster(String name, int batch, int newPods, Part part, boolean paused) {
+        String message =
                 switch (part) {
                     case NOT_BEGUN -> "not its turn";
                     case UNDER_WAY ->
@@ -50,12 +50,12 @@ final class Views {
                 batch,
                 3,
                 10,
-                10 - fresh,
-                10 - fresh,
-                fresh,
-                Math.max(0, fresh - 1),
+                10 - newPods,
+                10 - newPods,
+                newPods,
+                Math.max(0, newPods - 1),
                 part,
-                words,
+                message,
                 paused,
                 null,
                 null);

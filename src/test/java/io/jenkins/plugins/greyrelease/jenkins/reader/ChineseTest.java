@@ -92,11 +92,11 @@ class ChineseTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"released", "rejected", "broken", "down", "PAUSE", "PROMOTE_NOW", "ROLL_BACK_NOW"})
-    void pagesOfCurrentRunsDoNotNeedTheStoredSentences(String course) throws IOException {
+    void pagesOfCurrentRunsDoNotNeedTheStoredSentences(String scenario) throws IOException {
         Rig rig = new Rig(1, "gd9-a", "gd9-b").app("cart", 4).settled();
         CompletableFuture<Verdict> verdict = new CompletableFuture<>();
         rig.judge = batch -> verdict;
-        if (course.equals("broken")) {
+        if (scenario.equals("broken")) {
             rig.breakImage("gd9-b", "cart:v2");
         }
         Release release = rig.start(rig.specs("cart", Rig.pods(1), Rig.rest())
@@ -109,16 +109,16 @@ class ChineseTest {
             return done.getAsBoolean();
         });
         until.accept(() -> !rig.checks.isEmpty());
-        if (course.equals("down")) {
+        if (scenario.equals("down")) {
             rig.ports.get("gd9-a").down();
-            until.accept(() -> rig.said("UNREACHABLE"));
+            until.accept(() -> rig.hasLogged("UNREACHABLE"));
             rig.ports.get("gd9-a").up();
-        } else if (Character.isUpperCase(course.charAt(0))) {
+        } else if (Character.isUpperCase(scenario.charAt(0))) {
             rig.clusters.keySet().forEach(cluster -> rig.invariants.permit(cluster, "cart", Integer.MAX_VALUE));
-            until.accept(release.command(Command.valueOf(course), "alice")::isDone);
+            until.accept(release.command(Command.valueOf(scenario), "alice")::isDone);
             release.command(Command.RESUME, "alice");
         }
-        verdict.complete(course.equals("rejected") ? new Verdict.Rejected("500") : new Verdict.Passed());
+        verdict.complete(scenario.equals("rejected") ? new Verdict.Rejected("500") : new Verdict.Passed());
         until.accept(release.result()::isDone);
 
         List<Mark> marks = release.soFar().stream()
@@ -175,7 +175,7 @@ class ChineseTest {
             found.put("step." + spec.name() + ".help", Set.of(spec.help()));
             StepTexts texts = new StepTexts(spec, chinese);
             for (Parameter<?> parameter : spec.parameters()) {
-                Message otherwise = texts.message(parameter, "default", parameter.otherwise());
+                Message otherwise = texts.message(parameter, "default", parameter.defaultDescription());
                 boolean translated = otherwise.text().contains(" ")
                         || !otherwise.text().isEmpty() && chinese.translates(otherwise.code());
                 Stream.of(
@@ -191,25 +191,25 @@ class ChineseTest {
     }
 
     @Test
-    void everyFormOfOursHasChineseWords() throws IOException {
+    void everyJellyFormHasChineseTranslations() throws IOException {
         for (Path form : files(RESOURCES, ".jelly")) {
-            Properties words = new Properties();
+            Properties translations = new Properties();
             Path file = Path.of(form.toString().replace(".jelly", "_zh_CN.properties"));
             if (Files.exists(file)) {
                 try (Reader reader = Files.newBufferedReader(file)) {
-                    words.load(reader);
+                    translations.load(reader);
                 }
             }
             List<String> keys = KEY.matcher(Files.readString(form))
                     .results()
                     .map((MatchResult found) -> found.group(1))
                     .toList();
-            assertThat(words.stringPropertyNames()).as(file.toString()).containsAll(keys);
+            assertThat(translations.stringPropertyNames()).as(file.toString()).containsAll(keys);
         }
     }
 
     @Test
-    void everyHelpPageIsThereInChinese() throws IOException {
+    void everyHelpPageHasChineseVersion() throws IOException {
         List<Path> english = new ArrayList<>(files(RESOURCES, ".html"));
         // the help of steps comes from zh_CN.yaml
         english.removeIf(page -> page.toString().contains("_zh_CN") || page.startsWith(RESOURCES.resolve("step")));

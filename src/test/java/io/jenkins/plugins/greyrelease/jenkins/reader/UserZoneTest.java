@@ -10,13 +10,13 @@ class UserZoneTest {
     private static final Instant WINTER = Instant.parse("2026-12-22T12:00:00Z");
 
     @Test
-    void everyNameThatJenkinsOffersIsTaken() {
+    void acceptsRegionAndLegacyZoneIds() {
         assertThat(UserZone.named("Asia/Shanghai")).isEqualTo(ZoneId.of("Asia/Shanghai"));
         assertThat(WINTER.atZone(UserZone.named("PST")).getHour()).isEqualTo(4);
     }
 
     @Test
-    void whoHasChosenNoneSeesTheTimeOfTheController() {
+    void unsetOrUnknownZoneFallsBackToControllerZone() {
         assertThat(UserZone.named("")).isEqualTo(ZoneId.systemDefault());
         assertThat(UserZone.named("Nowhere/City")).isEqualTo(ZoneId.systemDefault());
     }

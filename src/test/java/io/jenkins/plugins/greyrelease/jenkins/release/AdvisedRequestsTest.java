@@ -32,17 +32,17 @@ class AdvisedRequestsTest {
     private final StandInMetrics metrics =
             new StandInMetrics(rig.time, namespace -> server.list(Kind.POD, namespace, null), Set.of());
 
-    private ExternalServices services(ControllerProcess life) {
+    private ExternalServices services(ControllerProcess process) {
         RetryingClient client = new RetryingClient(
                 new FakeNetwork(rig.time).with(URL, metrics.site("prometheus")),
-                life.scheduler(rig.time),
+                process.scheduler(rig.time),
                 rig.ids(),
                 RetryPolicy.USUAL);
         return FakeServices.prometheus(URL, client);
     }
 
-    private ManagedReleases controller(ControllerProcess life) {
-        return Run.controller(rig, life, disk, ops, List::of, () -> services(life));
+    private ManagedReleases controller(ControllerProcess process) {
+        return Run.controller(rig, process, disk, ops, List::of, () -> services(process));
     }
 
     @Test
@@ -50,17 +50,18 @@ class AdvisedRequestsTest {
         Map<String, Object> arguments = CapacityAdviceArgs.from(Map.of("apply", Rig.NS + "/cart"))
                 .canaryBatch()
                 .orElseThrow();
-        rig.invariants.began("cart");
-        ControllerProcess life = new ControllerProcess();
-        ManagedRelease begun = controller(life).attend(null, RUN, StepCatalog.CANARY_BATCH, arguments, new Run(rig));
+        rig.invariants.releaseStarted("cart");
+        ControllerProcess process = new ControllerProcess();
+        ManagedRelease started =
+                controller(process).startOrAttach(null, RUN, StepCatalog.CANARY_BATCH, arguments, new Run(rig));
         rig.until(() -> disk.open().get(0).release != null);
-        life.die();
+        process.die();
         metrics.down(true);
 
         Run after = new Run(rig);
         ManagedReleases restarted = controller(new ControllerProcess());
         restarted.resume(run -> true);
-        restarted.attend(begun.id(), RUN, StepCatalog.CANARY_BATCH, arguments, after);
+        restarted.startOrAttach(started.id(), RUN, StepCatalog.CANARY_BATCH, arguments, after);
         rig.until(() -> after.outcome != null);
 
         assertThat(after.outcome.status()).as(after.outcome.message()).isEqualTo(Status.SUCCESS);

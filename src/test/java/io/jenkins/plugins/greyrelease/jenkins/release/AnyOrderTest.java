@@ -39,13 +39,13 @@ class AnyOrderTest {
     private final Rig rig =
             new Rig(5, "gd9-a", "gd9-b").app("cart", 3).app("search", 3).settled();
     private final Ops ops = new Ops(rig.time);
-    private final Map<String, ManagedRelease> begun = new LinkedHashMap<>();
+    private final Map<String, ManagedRelease> started = new LinkedHashMap<>();
     private MemoryStore disk = new MemoryStore();
-    private ControllerProcess life = new ControllerProcess();
+    private ControllerProcess process = new ControllerProcess();
     private ManagedReleases controller = controller();
 
     private ManagedReleases controller() {
-        return Run.controller(rig, life, disk, ops, List::of);
+        return Run.controller(rig, process, disk, ops, List::of);
     }
 
     private static Map<String, Object> arguments(String app, String cluster) {
@@ -63,49 +63,49 @@ class AnyOrderTest {
     }
 
     private ManagedRelease attend(String id, String run, String app, String cluster, Run callbacks) {
-        return controller.attend(id, run, StepCatalog.CANARY_BATCH, arguments(app, cluster), callbacks);
+        return controller.startOrAttach(id, run, StepCatalog.CANARY_BATCH, arguments(app, cluster), callbacks);
     }
 
     /** Starts two releases of one app in one run, and one release in another run. All wait in their first batch. */
     private void threeReleasesWait() {
-        begin(CART, "cart", "gd9-a").known();
-        begin(CART, "cart", "gd9-b");
-        begin(SEARCH, "search", "gd9-a").known();
-        life.die();
+        start(CART, "cart", "gd9-a").known();
+        start(CART, "cart", "gd9-b");
+        start(SEARCH, "search", "gd9-a").known();
+        process.die();
     }
 
-    private ManagedRelease begin(String run, String app, String cluster) {
+    private ManagedRelease start(String run, String app, String cluster) {
         Run waits = new Run(rig);
         waits.judge = label -> new CompletableFuture<>();
         ManagedRelease managed = attend(null, run, app, cluster, waits);
         rig.until(() -> waits.blocks.size() == 1);
-        begun.put(app + " " + cluster, managed);
+        started.put(app + " " + cluster, managed);
         return managed;
     }
 
     /** The events that follow a restart. */
-    private List<Runnable> comers(List<Run> runs) {
+    private List<Runnable> restartEvents(List<Run> runs) {
         return List.of(
                 () -> controller.resume(run -> true),
-                () -> back("cart", "gd9-a", CART, true, runs),
+                () -> reattach("cart", "gd9-a", CART, true, runs),
                 // the controller crashed before the run had stored the ID
-                () -> back("cart", "gd9-b", CART, false, runs),
-                () -> back("search", "gd9-a", SEARCH, true, runs),
+                () -> reattach("cart", "gd9-b", CART, false, runs),
+                () -> reattach("search", "gd9-a", SEARCH, true, runs),
                 () -> assertThat(controller.all()).hasSize(3),
-                () -> controller.gone("shop/web#1"));
+                () -> controller.onRunEnded("shop/web#1"));
     }
 
-    private void back(String app, String cluster, String run, boolean knowsId, List<Run> runs) {
+    private void reattach(String app, String cluster, String run, boolean knowsId, List<Run> runs) {
         Run callbacks = new Run(rig);
         runs.add(callbacks);
-        ManagedRelease before = begun.get(app + " " + cluster);
+        ManagedRelease before = started.get(app + " " + cluster);
         ManagedRelease found = attend(knowsId ? before.id() : null, run, app, cluster, callbacks);
         assertThat(found.id()).isEqualTo(before.id());
     }
 
     private void restart(MemoryStore with) {
-        life.die();
-        life = new ControllerProcess();
+        process.die();
+        process = new ControllerProcess();
         disk = with;
         controller = controller();
     }
@@ -126,7 +126,7 @@ class AnyOrderTest {
         return orders;
     }
 
-    private boolean goesOn() {
+    private boolean hasResumed() {
         return controller
                 .all()
                 .get(0)
@@ -136,14 +136,14 @@ class AnyOrderTest {
     }
 
     @Test
-    void whoeverComesFirstEachStepFindsItsRelease() {
+    void eachStepFindsItsReleaseInAnyOrder() {
         threeReleasesWait();
         MemoryStore left = disk;
         for (List<Integer> order : orders(6)) {
             restart(left.copy());
-            List<Runnable> comers = comers(new ArrayList<>());
+            List<Runnable> events = restartEvents(new ArrayList<>());
 
-            order.forEach(each -> comers.get(each).run());
+            order.forEach(each -> events.get(each).run());
 
             assertThat(disk.open()).as(order::toString).hasSize(3);
             assertThat(controller.all()).as(order::toString).noneMatch(ManagedRelease::withoutRun);
@@ -151,13 +151,13 @@ class AnyOrderTest {
     }
 
     @Test
-    void allOfThemGoOnToTheirEndWhenTheControllerIsTheLastToLook() {
+    void allReleasesFinishWhenControllerResumesLast() {
         threeReleasesWait();
         restart(disk);
         List<Run> runs = new ArrayList<>();
-        List<Runnable> comers = comers(runs);
+        List<Runnable> events = restartEvents(runs);
 
-        List.of(3, 2, 1, 5, 4, 0).forEach(each -> comers.get(each).run());
+        List.of(3, 2, 1, 5, 4, 0).forEach(each -> events.get(each).run());
         rig.until(() -> runs.stream().allMatch(run -> run.outcome != null));
 
         assertThat(runs).allSatisfy(run -> assertThat(run.outcome.status())
@@ -170,8 +170,8 @@ class AnyOrderTest {
     }
 
     @Test
-    void whoAsksForTheSameFromAnotherBranchDoesNotTakeWhatSomebodyElseKnowsOf() {
-        ManagedRelease first = begin(CART, "cart", "gd9-a");
+    void identicalStepInOtherBranchDoesNotTakeOverClaimedRelease() {
+        ManagedRelease first = start(CART, "cart", "gd9-a");
         first.known();
         restart(disk);
 
@@ -189,8 +189,8 @@ class AnyOrderTest {
     }
 
     @Test
-    void ofTwoThatAskForWhatAnEarlierVersionHasLeftNobodyWaitsForEver() {
-        ManagedRelease first = begin(CART, "cart", "gd9-a");
+    void twoStepsAttachedToLegacyReleaseBothFinish() {
+        ManagedRelease first = start(CART, "cart", "gd9-a");
         restart(disk.copy(saved -> saved.known = null));
 
         Run branch = new Run(rig);
@@ -206,12 +206,12 @@ class AnyOrderTest {
     }
 
     @Test
-    void anEndThatNobodyHasHeardIsToldToWhoAsksAgainAndOnlyOnce() {
-        ManagedRelease first = begin(CART, "cart", "gd9-a");
+    void undeliveredOutcomeIsDeliveredOnceToRepeatedRequest() {
+        ManagedRelease first = start(CART, "cart", "gd9-a");
         restart(disk);
         controller.resume(run -> true);
         rig.invariants.permit("gd9-a", "cart", Integer.MAX_VALUE);
-        rig.until(this::goesOn);
+        rig.until(this::hasResumed);
         controller.all().get(0).command(Release.Command.PROMOTE_NOW, "Ann");
         rig.until(() -> disk.open().isEmpty());
         restart(disk);
@@ -228,8 +228,8 @@ class AnyOrderTest {
     }
 
     @Test
-    void aRunWhoseFolderGotAnotherNameFindsItsReleaseByItsId() {
-        ManagedRelease first = begin(CART, "cart", "gd9-a");
+    void runInRenamedFolderFindsItsReleaseById() {
+        ManagedRelease first = start(CART, "cart", "gd9-a");
         restart(disk);
 
         ManagedRelease found = attend(first.id(), "store/cart#7", "cart", "gd9-a", new Run(rig));
@@ -240,13 +240,13 @@ class AnyOrderTest {
     }
 
     @Test
-    void whoAsksHowAReleaseStandsBeforeItIsBackHearsItThen() {
-        ManagedRelease first = begin(CART, "cart", "gd9-a");
+    void lookupBeforeResumeCompletesWhenReleaseResumes() {
+        ManagedRelease first = start(CART, "cart", "gd9-a");
         String release = first.release().orElseThrow().id();
         restart(disk);
 
-        CompletableFuture<Release> underWay = controller.underWay(CART, release);
-        assertThat(controller.underWay(SEARCH, release)).isCompletedExceptionally();
+        CompletableFuture<Release> underWay = controller.awaitCheck(CART, release);
+        assertThat(controller.awaitCheck(SEARCH, release)).isCompletedExceptionally();
         assertThat(underWay).isNotDone();
         controller.resume(run -> true);
         rig.until(underWay::isDone);
@@ -276,10 +276,10 @@ class AnyOrderTest {
             assertThat(before).as("a shutdown is not a result").isNotDone();
 
             List<CompletableFuture<StepOutcome>> after = new ArrayList<>();
-            List<Runnable> comers =
+            List<Runnable> events =
                     List.of(run::resumeReleases, run::resumeStep, () -> after.add(run.startInBlock(step, arguments)));
             for (int each : order) {
-                comers.get(each).run();
+                events.get(each).run();
                 run.rig.time.advance(Duration.ofSeconds(45));
             }
             run.rig.until(after.get(0)::isDone);
@@ -298,8 +298,8 @@ class AnyOrderTest {
             run.check.complete(new Verdict.Passed());
             run.rig.time.advance(Duration.ofMinutes(20));
             run.restart(false);
-            List<Runnable> comers = List.of(run::resumeReleases, run::resumeStep);
-            order.forEach(each -> comers.get(each).run());
+            List<Runnable> events = List.of(run::resumeReleases, run::resumeStep);
+            order.forEach(each -> events.get(each).run());
 
             Duration restarted = run.rig.time.elapsed();
             assertThat(run.finish().status()).isEqualTo(Status.SUCCESS);
@@ -310,7 +310,7 @@ class AnyOrderTest {
     }
 
     @Test
-    void aCheckThatFailedWhileItsClusterWasDownIsNotAskedAgain() {
+    void checkThatFailedWhileClusterWasDownIsNotRerun() {
         RestartedRun run = new RestartedRun(StepCatalog.CANARY_BATCH, Map.of());
         run.rig.ports.get("gd9-a").down();
         run.check.complete(new Verdict.Rejected("errors"));
@@ -349,13 +349,13 @@ class AnyOrderTest {
         given.putAll(Map.of("clusters", List.of("gd9-a", "gd9-b"), "maxParallel", 2));
         Run before = new Run(rig);
         before.judge = label -> new CompletableFuture<>();
-        ManagedRelease first = controller.attend(null, CART, StepCatalog.CANARY_BATCH, given, before);
+        ManagedRelease first = controller.startOrAttach(null, CART, StepCatalog.CANARY_BATCH, given, before);
         rig.time.advance(Duration.ofMinutes(3));
         assertThat(before.blocks).containsExactly("batch 1/2 " + running);
 
         restart(disk);
         Run after = new Run(rig);
-        controller.attend(first.id(), CART, StepCatalog.CANARY_BATCH, given, after);
+        controller.startOrAttach(first.id(), CART, StepCatalog.CANARY_BATCH, given, after);
         controller.resume(run -> true);
         rig.until(() -> after.outcome != null);
 
@@ -363,11 +363,11 @@ class AnyOrderTest {
     }
 
     @Test
-    void whatWasSaidBeforeTheRunCameBackStandsInItsLog() {
-        ManagedRelease first = begin(CART, "cart", "gd9-a");
+    void linesLoggedBeforeRunReattachesAppearInItsLog() {
+        ManagedRelease first = start(CART, "cart", "gd9-a");
         restart(disk);
         controller.resume(run -> true);
-        rig.until(this::goesOn);
+        rig.until(this::hasResumed);
 
         Run back = new Run(rig);
         attend(first.id(), CART, "cart", "gd9-a", back);

@@ -19,18 +19,20 @@ class CommandRightTest {
 
     @Test
     void anUpstreamTriggerDoesNotPassOnThePermissionOfItsStarter() {
-        assertThat(CommandRight.people(List.of(triggeredBy(ADMIN)), 10)).isEmpty();
-        assertThat(CommandRight.people(List.of(builtBy(triggeredBy(ADMIN))), 10))
+        assertThat(CommandRight.startingUsers(List.of(triggeredBy(ADMIN)), 10)).isEmpty();
+        assertThat(CommandRight.startingUsers(List.of(builtBy(triggeredBy(ADMIN))), 10))
                 .isEmpty();
-        assertThat(CommandRight.people(List.of(triggeredBy(builtBy(ADMIN))), 10))
+        assertThat(CommandRight.startingUsers(List.of(triggeredBy(builtBy(ADMIN))), 10))
                 .isEmpty();
     }
 
     @Test
     void theBuildStepPassesOnThePermissionOfItsStarter() {
-        assertThat(CommandRight.people(List.of(ADMIN), 10)).containsExactly("admin");
-        assertThat(CommandRight.people(List.of(builtBy(builtBy(ADMIN))), 10)).containsExactly("admin");
-        assertThat(CommandRight.people(List.of(builtBy(builtBy(ADMIN))), 1)).isEmpty();
+        assertThat(CommandRight.startingUsers(List.of(ADMIN), 10)).containsExactly("admin");
+        assertThat(CommandRight.startingUsers(List.of(builtBy(builtBy(ADMIN))), 10))
+                .containsExactly("admin");
+        assertThat(CommandRight.startingUsers(List.of(builtBy(builtBy(ADMIN))), 1))
+                .isEmpty();
     }
 
     @Test
@@ -41,7 +43,7 @@ class CommandRightTest {
     }
 
     @Test
-    void aRunThatNobodyStartedMayNot() {
+    void runNotStartedByUserIsDenied() {
         assertThat(CommandRight.problem(List.of(), person -> true).orElseThrow())
                 .contains("no person started this run");
     }

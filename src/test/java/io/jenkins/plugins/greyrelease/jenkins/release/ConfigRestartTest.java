@@ -65,18 +65,18 @@ class ConfigRestartTest {
     }
 
     @Test
-    void theReleaseGoesOnWithTheFilesThatItBeganWith() {
-        rig.invariants.began("cart");
-        ControllerProcess life = new ControllerProcess();
-        life.dieAt(call -> call.write() && String.valueOf(call.name()).startsWith("cart-config-"), 1, Moment.AFTER);
-        ManagedRelease begun = Run.controller(rig, life, disk, ops, List::of)
-                .attend(
+    void releaseResumesWithItsOriginalFiles() {
+        rig.invariants.releaseStarted("cart");
+        ControllerProcess process = new ControllerProcess();
+        process.dieAt(call -> call.write() && String.valueOf(call.name()).startsWith("cart-config-"), 1, Moment.AFTER);
+        ManagedRelease started = Run.controller(rig, process, disk, ops, List::of)
+                .startOrAttach(
                         null,
                         RUN,
                         StepCatalog.CANARY_BATCH,
                         ARGUMENTS,
                         new Waiting(new Run(rig), CompletableFuture.completedFuture(FILES)));
-        rig.until(() -> !life.alive());
+        rig.until(() -> !process.alive());
         String name = "cart-config-" + FILES.hash();
         assertThat(rig.servers.get("gd9-a").get(Kind.CONFIG_MAP, Rig.NS, name)).isNotNull();
         assertThat(rig.servers.get("gd9-a").list(Kind.DEPLOYMENT, Rig.NS, null)).hasSize(1);
@@ -84,8 +84,8 @@ class ConfigRestartTest {
         Run after = new Run(rig);
         ManagedReleases restarted = Run.controller(rig, new ControllerProcess(), disk, ops, List::of);
         restarted.resume(run -> true);
-        restarted.attend(
-                begun.id(),
+        restarted.startOrAttach(
+                started.id(),
                 RUN,
                 StepCatalog.CANARY_BATCH,
                 ARGUMENTS,

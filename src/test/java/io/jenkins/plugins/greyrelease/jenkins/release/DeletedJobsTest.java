@@ -13,23 +13,23 @@ import org.junit.jupiter.api.Test;
 /** Tests the releases that a deleted job leaves in progress, and their separation from a new job of the same name. */
 class DeletedJobsTest {
     private static final String RUN = "shop/cart#7";
-    private static final String LEFT = "shop/cart [deleted]#7";
+    private static final String ORPHANED_RUN = "shop/cart [deleted]#7";
 
     private final Rig rig =
             new Rig(5, "gd9-a").app("cart", 4).app("cart-web", 4).settled();
     private final MemoryStore disk = new MemoryStore();
-    private ControllerProcess life = new ControllerProcess();
+    private ControllerProcess process = new ControllerProcess();
     private ManagedReleases controller = controller();
 
     private ManagedReleases controller() {
-        return Run.controller(rig, life, disk, new Ops(rig.time), List::of);
+        return Run.controller(rig, process, disk, new Ops(rig.time), List::of);
     }
 
     /** Starts a release and waits until its first batch is being checked. */
-    private ManagedRelease underWay(String app, String id) {
+    private ManagedRelease startRelease(String app, String id) {
         Run run = new Run(rig);
         run.judge = label -> new CompletableFuture<>();
-        rig.invariants.began(app);
+        rig.invariants.releaseStarted(app);
         ManagedRelease managed = attend(app, id, run);
         rig.until(() -> run.blocks.size() == 1);
         return managed;
@@ -38,24 +38,24 @@ class DeletedJobsTest {
     private ManagedRelease attend(String app, String id, Run run) {
         Map<String, Object> arguments =
                 Map.of("app", app, "namespace", Rig.NS, "image", app + ":v2", "batches", List.of(1, "rest"));
-        return controller.attend(null, id, StepCatalog.CANARY_BATCH, arguments, run);
+        return controller.startOrAttach(null, id, StepCatalog.CANARY_BATCH, arguments, run);
     }
 
     private void restart() {
-        life.die();
-        life = new ControllerProcess();
+        process.die();
+        process = new ControllerProcess();
         controller = controller();
     }
 
     @Test
-    void whatADeletedJobLeftBelongsToNoJobThatGetsItsName() {
-        ManagedRelease left = underWay("cart", RUN);
-        ManagedRelease other = underWay("cart-web", "shop/cart-web#7");
+    void newJobWithSameNameDoesNotInheritReleases() {
+        ManagedRelease left = startRelease("cart", RUN);
+        ManagedRelease other = startRelease("cart-web", "shop/cart-web#7");
         String release = left.release().orElseThrow().id();
 
         controller.deleted("shop/cart");
 
-        assertThat(left.runId()).isEqualTo(LEFT);
+        assertThat(left.runId()).isEqualTo(ORPHANED_RUN);
         assertThat(left.withoutRun()).isTrue();
         assertThat(other.runId()).isEqualTo("shop/cart-web#7");
         assertThat(other.withoutRun()).isFalse();
@@ -68,32 +68,32 @@ class DeletedJobsTest {
     }
 
     @Test
-    void itStaysSoAfterARestart() {
-        underWay("cart", RUN);
+    void releaseOfDeletedJobStaysOrphanedAfterRestart() {
+        startRelease("cart", RUN);
         controller.deleted("shop/cart");
         restart();
 
         controller.resume(run -> false);
 
-        assertThat(controller.all()).extracting(ManagedRelease::runId).containsExactly(LEFT);
+        assertThat(controller.all()).extracting(ManagedRelease::runId).containsExactly(ORPHANED_RUN);
         rig.until(() -> controller.all().get(0).outcome().isPresent());
         rig.assertClean("gd9-a", "cart", "cart:v1", 4);
     }
 
     @Test
-    void aNewJobInheritsNothingOfOneWhoseEndNobodyHeardOf() {
-        underWay("cart", RUN);
+    void newJobDoesNotInheritReleasesAfterUnnoticedDeletion() {
+        startRelease("cart", RUN);
         restart();
         controller.resume(run -> false);
 
         controller.disown("shop/cart");
 
-        assertThat(controller.all()).extracting(ManagedRelease::runId).containsExactly(LEFT);
+        assertThat(controller.all()).extracting(ManagedRelease::runId).containsExactly(ORPHANED_RUN);
     }
 
     @Test
-    void aJobThatIsThereKeepsWhatItsRunsWaitFor() {
-        ManagedRelease own = underWay("cart", RUN);
+    void existingJobKeepsReleasesOfItsActiveRuns() {
+        ManagedRelease own = startRelease("cart", RUN);
 
         controller.disown("shop/cart");
 

@@ -34,20 +34,20 @@ class EarlierManifestTest {
         return run;
     }
 
-    private ManagedReleases controller(ControllerProcess life) {
-        return Run.controller(rig, life, disk, ops, List::of);
+    private ManagedReleases controller(ControllerProcess process) {
+        return Run.controller(rig, process, disk, ops, List::of);
     }
 
     @Test
-    void goesOnAfterAnUpdateThoughANewReleaseWouldBeRefused() {
+    void legacyReleaseResumesAlthoughNewReleaseIsRejected() {
         Map<String, Object> arguments =
                 Map.of("app", "cart", "namespace", Rig.NS, "manifest", "cart.yaml", "batches", List.of("rest"));
-        rig.invariants.began("cart");
-        ControllerProcess life = new ControllerProcess();
-        ManagedRelease begun = controller(life)
-                .attend(null, RUN, StepCatalog.CANARY_BATCH, arguments, run(MANIFEST.replace("8080", "'8080'")));
+        rig.invariants.releaseStarted("cart");
+        ControllerProcess process = new ControllerProcess();
+        ManagedRelease started = controller(process)
+                .startOrAttach(null, RUN, StepCatalog.CANARY_BATCH, arguments, run(MANIFEST.replace("8080", "'8080'")));
         rig.until(() -> disk.open().get(0).release != null);
-        life.die();
+        process.die();
         SavedUndertaking earlier = disk.open().get(0);
         earlier.manifest = MANIFEST;
         earlier.manifestRules = null;
@@ -56,16 +56,16 @@ class EarlierManifestTest {
         Run after = run("gone");
         ManagedReleases updated = controller(new ControllerProcess());
         updated.resume(run -> true);
-        updated.attend(begun.id(), RUN, StepCatalog.CANARY_BATCH, arguments, after);
+        updated.startOrAttach(started.id(), RUN, StepCatalog.CANARY_BATCH, arguments, after);
         rig.until(() -> after.outcome != null);
 
         assertThat(after.outcome.status()).as(after.outcome.message()).isEqualTo(Status.SUCCESS);
         assertThat(disk.ended(RUN)).singleElement().satisfies(kept -> assertThat(kept.manifest)
                 .as("it may hold passwords")
                 .isNull());
-        Run anew = run(MANIFEST);
-        updated.attend(null, "shop/cart#8", StepCatalog.CANARY_BATCH, arguments, anew);
-        rig.until(() -> anew.outcome != null);
-        assertThat(anew.outcome.message()).contains("write \"8080\" in quotes");
+        Run newRun = run(MANIFEST);
+        updated.startOrAttach(null, "shop/cart#8", StepCatalog.CANARY_BATCH, arguments, newRun);
+        rig.until(() -> newRun.outcome != null);
+        assertThat(newRun.outcome.message()).contains("write \"8080\" in quotes");
     }
 }

@@ -63,7 +63,7 @@ class FailedCheckMessageTest {
     }
 
     @Test
-    void onlyTheLogHasWhatACheckThrew() {
+    void checkExceptionAppearsOnlyInLog() {
         runWithFailingBlock(ObservedController.RELEASE);
 
         assertThat(controller.log)
@@ -77,7 +77,7 @@ class FailedCheckMessageTest {
     }
 
     @Test
-    void aPausedReleaseDoesNotShowItEither() {
+    void pausedReleaseDoesNotPublishCheckException() {
         controller.start(
                 ObservedController.parse(ObservedController.RELEASE.replace("{app", "{onFailure: pause, app")),
                 Optional.empty(),
@@ -93,7 +93,7 @@ class FailedCheckMessageTest {
     }
 
     @Test
-    void onlyTheLogHasWhatTheBlockOfAFailoverThrew() {
+    void failoverBlockExceptionAppearsOnlyInLog() {
         runWithFailingBlock("clusterFailover: {from: west, to: east, namespaces: [shop]}");
 
         assertThat(controller.log).contains("the block failed: login with hunter2 failed");

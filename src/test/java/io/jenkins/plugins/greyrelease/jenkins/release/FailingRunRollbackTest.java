@@ -46,8 +46,8 @@ class FailingRunRollbackTest {
         release("deploy#1", "2", BOTH);
     }
 
-    private ManagedReleases controller(ControllerProcess life) {
-        ManagedReleases started = Run.controller(rig, life, disk, new Ops(rig.time), List::of);
+    private ManagedReleases controller(ControllerProcess process) {
+        ManagedReleases started = Run.controller(rig, process, disk, new Ops(rig.time), List::of);
         started.resume(run -> true);
         return started;
     }
@@ -60,7 +60,7 @@ class FailingRunRollbackTest {
 
     private StepOutcome step(String run, StepSpec step, Map<String, ?> more, Run callbacks) {
         permitEverything();
-        jenkins.attend(null, run, step, arguments(more), callbacks).known();
+        jenkins.startOrAttach(null, run, step, arguments(more), callbacks).known();
         rig.until(() -> callbacks.outcome != null);
         rig.settled();
         return callbacks.outcome;
@@ -71,7 +71,7 @@ class FailingRunRollbackTest {
      * permit a batch.
      */
     private void permitEverything() {
-        rig.invariants.began("cart");
+        rig.invariants.releaseStarted("cart");
         BOTH.forEach(cluster -> rig.invariants.permit(cluster, "cart", Integer.MAX_VALUE));
     }
 
@@ -131,7 +131,7 @@ class FailingRunRollbackTest {
     }
 
     @Test
-    void otherJobsAndRunsThatAreNotFailingGoBackOneVersion() {
+    void otherJobsAndNonFailingRunsRollBackOneVersion() {
         release("deploy#2", "3", BOTH);
         rollbackInFailing("ops#1");
         assertThat(tags()).containsExactly("2", "2");
@@ -183,7 +183,7 @@ class FailingRunRollbackTest {
         Run waiting = new Run(rig);
         waiting.judge = label -> new CompletableFuture<>();
         permitEverything();
-        jenkins.attend(
+        jenkins.startOrAttach(
                 null,
                 "hotfix#1",
                 StepCatalog.CANARY_BATCH,
@@ -192,7 +192,7 @@ class FailingRunRollbackTest {
         rig.until(() -> !waiting.blocks.isEmpty());
 
         Run run = failing();
-        jenkins.attend(null, "deploy#2", StepCatalog.ROLLBACK, arguments(Map.of("supersede", true)), run);
+        jenkins.startOrAttach(null, "deploy#2", StepCatalog.ROLLBACK, arguments(Map.of("supersede", true)), run);
         rig.until(() -> run.outcome != null);
 
         assertUnchanged(run.outcome, "is being replaced by release", "3", "3");
@@ -274,7 +274,7 @@ class FailingRunRollbackTest {
                 ? new CompletableFuture<>()
                 : CompletableFuture.completedFuture(new Verdict.Passed());
         permitEverything();
-        ManagedRelease release = jenkins.attend(
+        ManagedRelease release = jenkins.startOrAttach(
                 null,
                 "deploy#2",
                 StepCatalog.CANARY_BATCH,
@@ -297,13 +297,13 @@ class FailingRunRollbackTest {
     }
 
     @Test
-    void aClusterThatIsDownIsLeftOutAndNeverTakenForUnchanged() {
+    void unreachableClusterIsSkippedAndNotReportedAsUnchanged() {
         String id = release("deploy#2", "3", BOTH);
         rig.ports.get("b").down();
 
         Run first = failing();
         permitEverything();
-        jenkins.attend(null, "deploy#2", StepCatalog.ROLLBACK, arguments(Map.of()), first);
+        jenkins.startOrAttach(null, "deploy#2", StepCatalog.ROLLBACK, arguments(Map.of()), first);
         rig.until(() -> first.outcome != null);
         assertThat(tags()).containsExactly("2", "3");
         assertThat(first.log).anyMatch(line -> line.startsWith("WARNING: b is not rolled back"));
@@ -339,7 +339,7 @@ class FailingRunRollbackTest {
     }
 
     @Test
-    void aReleaseThatTheRecordLacksIsRejected() {
+    void releaseMissingFromRecordIsRejected() {
         String id = release("deploy#2", "3", BOTH);
         editRecord("b", lines -> "");
 
@@ -349,7 +349,7 @@ class FailingRunRollbackTest {
 
     private void editRecord(String cluster, UnaryOperator<String> change) {
         CompletableFuture<?> done = rig.port(cluster)
-                .get(Kind.CONFIG_MAP, Rig.NS, ReleaseLabels.own("cart"))
+                .get(Kind.CONFIG_MAP, Rig.NS, ReleaseLabels.objectName("cart"))
                 .thenCompose(map -> {
                     String lines = map.getData().get(ReleaseRecord.EVENTS);
                     assertThat(change.apply(lines)).isNotEqualTo(lines);
@@ -376,22 +376,22 @@ class FailingRunRollbackTest {
             } else {
                 release("deploy#2", "3", BOTH);
             }
-            ControllerProcess life = new ControllerProcess();
-            life.dieAt(call -> call.write(), write, Moment.AFTER);
+            ControllerProcess process = new ControllerProcess();
+            process.dieAt(call -> call.write(), write, Moment.AFTER);
             permitEverything();
             Run before = failing();
-            String id = controller(life)
-                    .attend(null, "deploy#2", StepCatalog.ROLLBACK, arguments(Map.of()), before)
+            String id = controller(process)
+                    .startOrAttach(null, "deploy#2", StepCatalog.ROLLBACK, arguments(Map.of()), before)
                     .id();
-            rig.until(() -> !life.alive() || before.outcome != null);
-            if (life.alive()) {
+            rig.until(() -> !process.alive() || before.outcome != null);
+            if (process.alive()) {
                 assertThat(write).isGreaterThan(20);
                 return;
             }
 
             Run after = new Run(rig);
             controller(new ControllerProcess())
-                    .attend(id, "deploy#2", StepCatalog.ROLLBACK, arguments(Map.of()), after);
+                    .startOrAttach(id, "deploy#2", StepCatalog.ROLLBACK, arguments(Map.of()), after);
             rig.until(() -> after.outcome != null);
 
             assertThat(after.outcome.status())

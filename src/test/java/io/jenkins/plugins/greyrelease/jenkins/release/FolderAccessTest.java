@@ -84,8 +84,8 @@ class FolderAccessTest {
     @ParameterizedTest
     @MethodSource("withTarget")
     void aStepUsesOnlyWhatTheRulesHaveAllowed(String example) {
-        assertRefusedWithoutAnyRequest(StepExamples.at(example, "east", "pay"));
-        assertRefusedWithoutAnyRequest(StepExamples.at(example, "north", "shop"));
+        assertRejectedWithoutAnyRequest(StepExamples.at(example, "east", "pay"));
+        assertRejectedWithoutAnyRequest(StepExamples.at(example, "north", "shop"));
 
         if (example.startsWith("rollback")) {
             assertSuccess(controller.run(ObservedController.RELEASE));
@@ -98,9 +98,9 @@ class FolderAccessTest {
 
     @ParameterizedTest
     @MethodSource("withTarget")
-    void withoutNamedClustersAStepOnlyAsksOtherClustersWhetherTheyRunTheApp(String example) {
+    void withoutClustersArgumentOtherClustersAreOnlyProbedForTheApp(String example) {
         String unnamed = example.replace(", clusters: [CLUSTER]", "");
-        assertRefusedWithoutAnyRequest(StepExamples.at(unnamed, "east", "pay"));
+        assertRejectedWithoutAnyRequest(StepExamples.at(unnamed, "east", "pay"));
 
         controller.run(StepExamples.at(unnamed, "east", "shop"));
         controller.calls.removeIf(new Call("north", "shop", "get", Kind.DEPLOYMENT, false)::equals);
@@ -110,10 +110,10 @@ class FolderAccessTest {
     @ParameterizedTest
     @MethodSource("wholeCluster")
     void aStepForAWholeClusterNeedsAllItsNamespaces(String example) {
-        assertRefusedWithoutAnyRequest(StepExamples.at(example, "east", ""));
+        assertRejectedWithoutAnyRequest(StepExamples.at(example, "east", ""));
 
         controller.allowed = (cluster, namespace) -> cluster.equals("east");
-        assertRefusedWithoutAnyRequest(StepExamples.at(example, "north", ""));
+        assertRejectedWithoutAnyRequest(StepExamples.at(example, "north", ""));
         assertSuccess(controller.run(StepExamples.at(example, "east", "")));
         assertThat(controller.calls).isNotEmpty().allMatch(Call::granted);
     }
@@ -121,7 +121,7 @@ class FolderAccessTest {
     @ParameterizedTest
     @MethodSource("inBlock")
     void aStepInABlockUsesOnlyTheTargetOfItsRelease(String example) {
-        assertRefusedWithoutAnyRequest(example);
+        assertRejectedWithoutAnyRequest(example);
 
         StepOutcome outcome = controller.runInBlock(ObservedController.parse(example), () -> {});
         assertSuccess(outcome);
@@ -130,7 +130,7 @@ class FolderAccessTest {
 
     @ParameterizedTest
     @MethodSource("inBlock")
-    void aGateAsksTheRulesItself(String example) {
+    void gateChecksFolderRulesItself(String example) {
         StepOutcome outcome = controller.runInBlock(
                 ObservedController.parse(example), () -> controller.allowed = (cluster, namespace) -> false);
 
@@ -150,7 +150,7 @@ class FolderAccessTest {
 
     @Test
     void aDockerfileIsBuiltOnlyWhereTheRulesAllowIt() {
-        assertRefusedWithoutAnyRequest(StepExamples.DOCKERFILE.replace("}", ", cluster: north}"));
+        assertRejectedWithoutAnyRequest(StepExamples.DOCKERFILE.replace("}", ", cluster: north}"));
 
         assertSuccess(controller.run(StepExamples.DOCKERFILE));
         assertThat(controller.calls).isNotEmpty();
@@ -158,7 +158,7 @@ class FolderAccessTest {
     }
 
     @Test
-    void aPatchCannotAskForAdviceOnAnotherApp() {
+    void patchCannotRequestAdviceForAnotherApp() {
         for (String advice : List.of("{apply: pay/cart}", "{apply: shop/ledger}", "{namespace: shop}")) {
             assertThatThrownBy(() -> controller.run(
                             "canaryBatch: {app: cart, namespace: shop, batches: [rest], patch: {capacityAdvice: "
@@ -193,7 +193,7 @@ class FolderAccessTest {
         assertThat(outcome.status()).as(outcome.message()).isEqualTo(Status.SUCCESS);
     }
 
-    private void assertRefusedWithoutAnyRequest(String step) {
+    private void assertRejectedWithoutAnyRequest(String step) {
         StepOutcome outcome = controller.run(step);
         assertThat(controller.calls).as(step).isEmpty();
         assertThat(queries()).as(step).isEmpty();

@@ -164,12 +164,12 @@ class HostileTextTest {
     }
 
     private void ask(Map<String, Object> arguments, Optional<EnclosingBatch> batch) {
-        Approval approval = ApprovalRun.begin(
+        Approval approval = ApprovalRun.create(
                 "Approval" + pages.size(),
                 ManualApprovalArgs.from(arguments),
                 ApprovalNotes.ballot(batch),
                 controller.time.now());
-        controller.news.hear(
+        controller.notifier.onNotice(
                 ApprovalNotices.asked(new RunRef(ObservedController.RUN, "https://jenkins.example/12/"), approval));
         pages.add(RenderedApprovals.of(approval, List.of(approval.message())));
     }

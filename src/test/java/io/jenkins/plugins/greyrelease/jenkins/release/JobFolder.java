@@ -76,7 +76,7 @@ public final class JobFolder {
                 ? new JobDouble(job, folder.resolve("jobs/" + job).toFile())
                 : before.getParent();
         RunDouble run = new RunDouble(parent, before == null ? 1 : before.getNumber() + 1);
-        run.before = before;
+        run.previous = before;
         Files.createDirectories(run.getRootDir().toPath());
         runs.put(job, run);
         return run;
@@ -109,20 +109,21 @@ public final class JobFolder {
                 "cart:" + day,
                 "clusters",
                 List.of(Map.of("cluster", "gd9-a", "ended", how))));
-        new JobLedger(id -> Optional.of(run.getParent().getRootDir()), id -> RunCommits.revisions(run)).note(saved);
+        new JobLedger(id -> Optional.of(run.getParent().getRootDir()), id -> RunCommits.revisions(run))
+                .recordEnd(saved);
     }
 
     /** Returns the versions that ran before this run. */
     public Production before(RunDouble run, Scope scope) {
-        List<Place> beside = new ArrayList<>();
+        List<Place> siblings = new ArrayList<>();
         runs.values().stream()
                 .filter(other -> other.getParent() != run.getParent())
-                .forEach(other -> beside.addAll(
+                .forEach(other -> siblings.addAll(
                         JobLedger.read(other.getParent().getRootDir()).places()));
         return Production.before(
                 run.getExternalizableId(),
                 JobLedger.read(run.getParent().getRootDir()).places(),
-                beside,
+                siblings,
                 scope);
     }
 }

@@ -30,7 +30,7 @@ class JobLedgerTest {
     }
 
     /** Records a release of this image by run {@code number}. Clusters have the form {@code gd9-a=new}. */
-    private void ends(int number, String image, String... clusters) {
+    private void recordRelease(int number, String image, String... clusters) {
         ends("cart#" + number, number, image, clusters);
     }
 
@@ -45,7 +45,7 @@ class JobLedgerTest {
                 .map(each -> Map.of("cluster", each.split("=")[0], "ended", each.split("=")[1]))
                 .toList();
         saved.result = JsonMaps.write(Map.of("release", "r" + number, "image", image, "clusters", list));
-        ledger().note(saved);
+        ledger().recordEnd(saved);
     }
 
     private Place in(String cluster) {
@@ -56,10 +56,10 @@ class JobLedgerTest {
     }
 
     @Test
-    void aReleaseThatEndedSaysWhatRunsWhere() {
+    void endedReleaseRecordsVersionPerCluster() {
         assertThat(JobLedger.has(job.toFile())).isFalse();
-        ends(1, "cart:v1", "gd9-a=new", "gd9-b=new");
-        ends(2, "cart:v2", "gd9-a=new", "gd9-b=untouched");
+        recordRelease(1, "cart:v1", "gd9-a=new", "gd9-b=new");
+        recordRelease(2, "cart:v2", "gd9-a=new", "gd9-b=untouched");
         assertThat(JobLedger.has(job.toFile())).isTrue();
         assertThat(in("gd9-a"))
                 .isEqualTo(new Place(
@@ -77,15 +77,15 @@ class JobLedgerTest {
     }
 
     @Test
-    void aJobThatHasReleasedAnAppDiffersFromOneThatOnlyRollsItBack() {
+    void rollbacksDoNotCountAsReleasingAnApp() {
         step = "rollback";
-        ends(1, "cart:v1", "gd9-a=new");
+        recordRelease(1, "cart:v1", "gd9-a=new");
         assertThat(ledger().hasReleased("cart#2", "shop", "cart")).isFalse();
 
         step = "canaryBatch";
-        ends(2, "cart:v2", "gd9-a=new");
+        recordRelease(2, "cart:v2", "gd9-a=new");
         step = "rollback";
-        ends(3, "cart:v1", "gd9-a=new");
+        recordRelease(3, "cart:v1", "gd9-a=new");
 
         assertThat(ledger().hasReleased("cart#4", "shop", "cart")).isTrue();
         assertThat(ledger().hasReleased("cart#4", "shop", "search")).isFalse();
@@ -103,36 +103,36 @@ class JobLedgerTest {
     }
 
     @Test
-    void whatWasTakenBackRunsWhatItRanBefore() {
-        ends(1, "cart:v1", "gd9-a=new");
-        ends(2, "cart:v2", "gd9-a=old", "gd9-b=old");
+    void rolledBackClusterKeepsPreviousVersion() {
+        recordRelease(1, "cart:v1", "gd9-a=new");
+        recordRelease(2, "cart:v2", "gd9-a=old", "gd9-b=old");
         assertThat(in("gd9-a").image()).isEqualTo("cart:v1");
         assertThat(in("gd9-a").remark()).isEqualTo("release r2 was rolled back");
         assertThat(in("gd9-b").image()).isEmpty();
     }
 
     @Test
-    void itIsNotedWhatTheImageWasMadeFrom() {
+    void recordsSourceRevisionsOfImage() {
         Revision library = new Revision("https://git.example/library", "l1");
         revisions.put("cart#1", List.of(new Revision("https://git.example/cart", "c1"), library));
         revisions.put("cart#2", List.of(new Revision("https://git.example/cart", "c2")));
-        ends(1, "cart:v1", "gd9-a=new", "gd9-b=new");
-        ends(2, "cart:v2", "gd9-a=new", "gd9-b=old");
+        recordRelease(1, "cart:v1", "gd9-a=new", "gd9-b=new");
+        recordRelease(2, "cart:v2", "gd9-a=new", "gd9-b=old");
         assertThat(in("gd9-a").revisions())
                 .as("Jenkins took its copy of the library")
                 .containsExactly(new Revision("https://git.example/cart", "c2"), library);
         assertThat(in("gd9-b").revisions()).isEqualTo(revisions.get("cart#1"));
-        ends(3, "cart:v3", "gd9-a=new");
+        recordRelease(3, "cart:v3", "gd9-a=new");
         assertThat(in("gd9-a").revisions()).as("from where, nobody knows").isEmpty();
     }
 
     @Test
-    void whatWasLeftOpenIsNotSaidToRunAnything() {
-        ends(1, "cart:v1", "gd9-a=new");
-        ends(2, "cart:v2", "gd9-a=paused", "gd9-b=unreachable");
+    void releaseLeftOpenKeepsPreviousVersionWithRemark() {
+        recordRelease(1, "cart:v1", "gd9-a=new");
+        recordRelease(2, "cart:v2", "gd9-a=paused", "gd9-b=unreachable");
         assertThat(in("gd9-a").image()).isEqualTo("cart:v1");
         assertThat(in("gd9-a").remark()).contains("r2 was left open here");
-        ends(3, "cart:v2", "gd9-a=new");
+        recordRelease(3, "cart:v2", "gd9-a=new");
         assertThat(in("gd9-a").remark()).isEmpty();
     }
 
@@ -155,24 +155,24 @@ class JobLedgerTest {
     }
 
     @Test
-    void anEndThatIsHeardLateDoesNotUndoANewerOne() {
-        ends(2, "cart:v2", "gd9-a=new");
-        ends(1, "cart:v1", "gd9-a=new");
+    void lateOutcomeDoesNotOverwriteNewerOne() {
+        recordRelease(2, "cart:v2", "gd9-a=new");
+        recordRelease(1, "cart:v1", "gd9-a=new");
         assertThat(in("gd9-a").image()).isEqualTo("cart:v2");
     }
 
     @Test
-    void aRefusedReleaseAndAGoneJobChangeNothing() {
-        ends(1, "cart:v1");
+    void rejectedReleaseAndDeletedJobWriteNoLedger() {
+        recordRelease(1, "cart:v1");
         ends("gone#1", 1, "cart:v1", "gd9-a=new");
         assertThat(JobLedger.has(job.toFile())).isFalse();
     }
 
     @Test
-    void aFileThatCannotBeUnderstoodIsWrittenAnew() throws IOException {
+    void corruptFileIsRewritten() throws IOException {
         Files.writeString(job.resolve("grey-release.json"), "]");
         assertThat(JobLedger.read(job.toFile()).places()).isEmpty();
-        ends(1, "cart:v1", "gd9-a=new");
+        recordRelease(1, "cart:v1", "gd9-a=new");
         assertThat(in("gd9-a").image()).isEqualTo("cart:v1");
     }
 }

@@ -30,7 +30,7 @@ class LinkFilesTest {
     }
 
     @Test
-    void whatIsSavedIsThereForTheNextProcessUntilItIsForgotten(@TempDir Path folder) {
+    void savedLinksSurviveRestartUntilRemoved(@TempDir Path folder) {
         LinkFiles<TicketLink> files = LinkFiles.ofTickets(folder);
         assertThat(files.open()).isEmpty();
         files.save(link("CHG-1"));
@@ -44,7 +44,7 @@ class LinkFilesTest {
     }
 
     @Test
-    void whatAnEarlierVersionHasWrittenIsRead(@TempDir Path home) throws IOException {
+    void readsFilesFromEarlierVersion(@TempDir Path home) throws IOException {
         Path folder = home.resolve("grey-release-tickets");
         Files.createDirectories(folder);
         Files.writeString(folder.resolve("1.json"), """
@@ -66,7 +66,7 @@ class LinkFilesTest {
     }
 
     @Test
-    void aFileThatCannotBeReadIsLeftAloneAndTheOthersAreRead(@TempDir Path home) throws IOException {
+    void unreadableFileIsSkippedAndLeftInPlace(@TempDir Path home) throws IOException {
         LinkFiles<TicketLink> files = LinkFiles.ofTickets(home);
         Path folder = home.resolve("grey-release-tickets");
         Files.createDirectories(folder);

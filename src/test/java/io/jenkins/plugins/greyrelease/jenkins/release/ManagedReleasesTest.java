@@ -29,11 +29,11 @@ class ManagedReleasesTest {
     private String image = "cart:v2";
     private final Ops ops = new Ops(rig.time);
     private List<String> forbidden = List.of();
-    private ControllerProcess life = new ControllerProcess();
+    private ControllerProcess process = new ControllerProcess();
     private ManagedReleases controller = controller();
 
     private ManagedReleases controller() {
-        return Run.controller(rig, life, disk, ops, () -> forbidden);
+        return Run.controller(rig, process, disk, ops, () -> forbidden);
     }
 
     private Map<String, Object> arguments() {
@@ -45,20 +45,20 @@ class ManagedReleasesTest {
         return arguments;
     }
 
-    private ManagedRelease begin(Run run) {
-        rig.invariants.began("cart");
-        return controller.attend(null, RUN, StepCatalog.CANARY_BATCH, arguments(), run);
+    private ManagedRelease start(Run run) {
+        rig.invariants.releaseStarted("cart");
+        return controller.startOrAttach(null, RUN, StepCatalog.CANARY_BATCH, arguments(), run);
     }
 
     /** Returns the release's notifications in order, without duplicates. */
     private List<String> notified() {
         rig.time.advance(java.time.Duration.ofMinutes(1));
-        return ops.heard();
+        return ops.received();
     }
 
     private void restart() {
-        life.die();
-        life = new ControllerProcess();
+        process.die();
+        process = new ControllerProcess();
         controller = controller();
     }
 
@@ -68,9 +68,9 @@ class ManagedReleasesTest {
     }
 
     @Test
-    void aReleaseGoesToItsEndAndTellsItsRun() {
+    void releaseCompletesAndNotifiesItsRun() {
         Run run = new Run(rig);
-        ManagedRelease managed = begin(run);
+        ManagedRelease managed = start(run);
 
         rig.until(() -> run.outcome != null);
 
@@ -88,7 +88,7 @@ class ManagedReleasesTest {
     void aRunFindsItsOwnReleasesAndNoneOfOtherRuns() {
         Run run = new Run(rig);
         run.judge = label -> new CompletableFuture<>();
-        ManagedRelease managed = begin(run);
+        ManagedRelease managed = start(run);
         rig.until(() -> run.blocks.size() == 1);
         String id = managed.release().orElseThrow().id();
 
@@ -101,11 +101,11 @@ class ManagedReleasesTest {
     }
 
     @Test
-    void badArgumentsAreRefusedAtOnceAndLeaveNothing() {
+    void invalidArgumentsAreRejectedImmediatelyAndStoreNothing() {
         Map<String, Object> bad = arguments();
         bad.put("batchez", 1);
 
-        assertThatThrownBy(() -> controller.attend(null, RUN, StepCatalog.CANARY_BATCH, bad, new Run(rig)))
+        assertThatThrownBy(() -> controller.startOrAttach(null, RUN, StepCatalog.CANARY_BATCH, bad, new Run(rig)))
                 .isInstanceOf(BadArgumentsException.class)
                 .hasMessageContaining("no parameter 'batchez'");
         assertThat(controller.all()).isEmpty();
@@ -113,10 +113,10 @@ class ManagedReleasesTest {
     }
 
     @Test
-    void aRunThatMayNotReleaseThereChangesNothing() {
+    void releaseToForbiddenClusterChangesNothing() {
         forbidden = List.of("folder shop may not release to cluster gd9-b");
         Run run = new Run(rig);
-        begin(run);
+        start(run);
 
         rig.until(() -> run.outcome != null);
 
@@ -126,9 +126,9 @@ class ManagedReleasesTest {
     }
 
     @Test
-    void aRestartInTheMiddleOfABatchGoesOnWithTheSameReleaseAndItsRun() {
+    void restartDuringBatchResumesSameReleaseAndRun() {
         Run before = new Run(rig);
-        ManagedRelease managed = begin(before);
+        ManagedRelease managed = start(before);
         rig.until(() -> before.blocks.size() == 2);
         before.judge = label -> new CompletableFuture<>();
         restart();
@@ -137,7 +137,7 @@ class ManagedReleasesTest {
         controller.resume(run -> true);
         rig.time.advance(java.time.Duration.ofMinutes(2));
         assertThat(after.blocks).isEmpty();
-        controller.attend(managed.id(), RUN, StepCatalog.CANARY_BATCH, arguments(), after);
+        controller.startOrAttach(managed.id(), RUN, StepCatalog.CANARY_BATCH, arguments(), after);
         rig.until(() -> after.outcome != null);
 
         assertThat(after.outcome.status()).isEqualTo(Status.SUCCESS);
@@ -158,9 +158,9 @@ class ManagedReleasesTest {
     }
 
     @Test
-    void afterARestartABatchGoesOnWhileJenkinsStillLooksForTheRuns() {
+    void batchResumesBeforeJenkinsHasLoadedRuns() {
         Run before = new Run(rig);
-        begin(before);
+        start(before);
         rig.until(() -> disk.open().get(0).release != null);
         restart();
         assertThat(rig.pods("gd9-a", "cart:v2")).isZero();
@@ -174,8 +174,8 @@ class ManagedReleasesTest {
     }
 
     @Test
-    void afterARestartNothingBeginsBeforeJenkinsKnowsThatTheRunIsThere() {
-        begin(new Run(rig));
+    void unstartedReleaseWaitsAfterRestartUntilItsRunIsFound() {
+        start(new Run(rig));
         restart();
         assertThat(disk.open().get(0).release).isNull();
 
@@ -189,25 +189,25 @@ class ManagedReleasesTest {
     }
 
     @Test
-    void aTagThatIsMovedBeforeAnyClusterIsLockedMeansAfterARestartWhatItMeantBefore() {
-        SimulatedRegistries stand = new SimulatedRegistries(
+    void resolvedDigestSurvivesRestartEvenIfTagIsMoved() {
+        SimulatedRegistries fakeRegistries = new SimulatedRegistries(
                 List.of(new RegistrySpec(
                         "test", "", "https://harbor.example", Optional.empty(), Optional.empty(), Optional.empty())),
                 rig.time,
                 rig.ids());
-        rig.registries = stand.registries();
-        stand.named("test").put("shop/cart", "2", SampleImage.of("as tested", 10));
-        String tested = stand.named("test").digest("shop/cart", "2").orElseThrow();
+        rig.registries = fakeRegistries.registries();
+        fakeRegistries.named("test").put("shop/cart", "2", SampleImage.of("as tested", 10));
+        String tested = fakeRegistries.named("test").digest("shop/cart", "2").orElseThrow();
         image = "harbor.example/shop/cart:2";
-        ManagedRelease managed = begin(new Run(rig));
+        ManagedRelease managed = start(new Run(rig));
         rig.until(() -> disk.open().get(0).notes != null);
         assertThat(disk.open().get(0).release).as("nothing is in a cluster yet").isNull();
         restart();
-        stand.named("test").put("shop/cart", "2", SampleImage.of("built later", 10));
+        fakeRegistries.named("test").put("shop/cart", "2", SampleImage.of("built later", 10));
         Run after = new Run(rig);
 
         controller.resume(run -> true);
-        controller.attend(managed.id(), RUN, StepCatalog.CANARY_BATCH, arguments(), after);
+        controller.startOrAttach(managed.id(), RUN, StepCatalog.CANARY_BATCH, arguments(), after);
         rig.until(() -> after.outcome != null);
 
         assertThat(after.outcome.status()).as(after.outcome.message()).isEqualTo(Status.SUCCESS);
@@ -216,12 +216,12 @@ class ManagedReleasesTest {
 
     @Test
     void aRunThatLostItsIdInACrashGetsItsReleaseBack() {
-        ManagedRelease managed = begin(new Run(rig));
+        ManagedRelease managed = start(new Run(rig));
         restart();
         Run after = new Run(rig);
         controller.resume(run -> true);
 
-        ManagedRelease again = controller.attend(null, RUN, StepCatalog.CANARY_BATCH, arguments(), after);
+        ManagedRelease again = controller.startOrAttach(null, RUN, StepCatalog.CANARY_BATCH, arguments(), after);
         rig.until(() -> after.outcome != null);
 
         assertThat(again.id()).isEqualTo(managed.id());
@@ -230,22 +230,22 @@ class ManagedReleasesTest {
     }
 
     @Test
-    void anEndThatTheRunDidNotHearIsToldAfterTheRestart() {
+    void outcomeIsDeliveredAgainAfterRestart() {
         Run before = new Run(rig);
-        ManagedRelease managed = begin(before);
+        ManagedRelease managed = start(before);
         rig.until(() -> before.outcome != null);
         restart();
         Run after = new Run(rig);
 
-        controller.attend(managed.id(), RUN, StepCatalog.CANARY_BATCH, arguments(), after);
+        controller.startOrAttach(managed.id(), RUN, StepCatalog.CANARY_BATCH, arguments(), after);
 
         assertThat(after.outcome).isEqualTo(before.outcome);
     }
 
     @Test
-    void aReleaseThatWasDoneWhenTheControllerDiedEndsWell() {
+    void releaseFinishedButUnsavedAtCrashSucceeds() {
         Run before = new Run(rig);
-        ManagedRelease managed = begin(before);
+        ManagedRelease managed = start(before);
         SavedUndertaking unsaved = disk.open().get(0);
         rig.until(() -> before.outcome != null);
         unsaved.release = before.outcome.result().get("release").toString();
@@ -254,7 +254,7 @@ class ManagedReleasesTest {
         Run after = new Run(rig);
 
         controller.resume(run -> true);
-        controller.attend(managed.id(), RUN, StepCatalog.CANARY_BATCH, arguments(), after);
+        controller.startOrAttach(managed.id(), RUN, StepCatalog.CANARY_BATCH, arguments(), after);
         rig.until(() -> after.outcome != null);
 
         assertThat(after.outcome.status()).as(after.outcome.message()).isEqualTo(Status.SUCCESS);
@@ -262,10 +262,10 @@ class ManagedReleasesTest {
     }
 
     @Test
-    void anAbortTakesItBackAndTheStepEndsAfterThat() {
+    void abortRollsBackBeforeStepEnds() {
         Run run = new Run(rig);
         run.judge = label -> new CompletableFuture<>();
-        ManagedRelease managed = begin(run);
+        ManagedRelease managed = start(run);
         rig.until(() -> run.blocks.size() == 1);
 
         managed.command(Command.ABORT, "Ann");
@@ -280,14 +280,14 @@ class ManagedReleasesTest {
     }
 
     @Test
-    void aReleaseWhoseRunIsGoneGoesBackByItself() {
+    void orphanedReleaseRollsBack() {
         Run run = new Run(rig);
         run.judge = label -> new CompletableFuture<>();
-        ManagedRelease managed = begin(run);
+        ManagedRelease managed = start(run);
         rig.until(() -> run.blocks.size() == 1);
 
-        assertThat(controller.gone(RUN))
-                .extracting(left -> RunWatch.farewell(left, "https://jenkins.example/"))
+        assertThat(controller.onRunEnded(RUN))
+                .extracting(left -> RunWatch.orphanMessage(left, "https://jenkins.example/"))
                 .containsExactly("The release of cart in gd9-a, gd9-b is not over: it goes to its safe end without this"
                         + " run, as its onAbort says. See and steer it at https://jenkins.example/grey-releases/");
         assertThat(managed.withoutRun()).isTrue();
@@ -307,15 +307,15 @@ class ManagedReleasesTest {
                         "rolling-back",
                         "rolled-back/gd9-a",
                         "ended");
-        controller.gone("shop/web#1");
+        controller.onRunEnded("shop/web#1");
         assertThat(controller.all()).as("kept on disk only").isEmpty();
     }
 
     @Test
-    void aReleaseWhoseRunIsGoneAfterARestartGoesBackByItself() {
+    void releaseOrphanedByRestartRollsBack() {
         Run run = new Run(rig);
         run.judge = label -> new CompletableFuture<>();
-        ManagedRelease managed = begin(run);
+        ManagedRelease managed = start(run);
         rig.until(() -> run.blocks.size() == 1);
         restart();
 
@@ -327,10 +327,10 @@ class ManagedReleasesTest {
     }
 
     @Test
-    void anAbortIsKeptOverARestart() {
+    void abortSurvivesRestart() {
         Run run = new Run(rig);
         run.judge = label -> new CompletableFuture<>();
-        ManagedRelease managed = begin(run);
+        ManagedRelease managed = start(run);
         rig.until(() -> run.blocks.size() == 1);
         managed.command(Command.ABORT, "Ann");
         rig.until(() -> disk.open().get(0).abortedBy != null);
@@ -338,7 +338,7 @@ class ManagedReleasesTest {
         Run after = new Run(rig);
 
         controller.resume(id -> true);
-        controller.attend(managed.id(), RUN, StepCatalog.CANARY_BATCH, arguments(), after);
+        controller.startOrAttach(managed.id(), RUN, StepCatalog.CANARY_BATCH, arguments(), after);
         rig.until(() -> after.outcome != null);
 
         assertThat(after.outcome.status()).isEqualTo(Status.ABORTED);
@@ -347,17 +347,18 @@ class ManagedReleasesTest {
 
     @ParameterizedTest
     @CsvSource({"false, SUCCESS, cart:v2", "true, ABORTED, cart:v1"})
-    void afterARestartItWaitsForTheOnlyClusterInWhichItHasBegun(boolean aborted, Status status, String endsOn) {
+    void resumedReleaseWaitsForUnreachableClusterWhereItStarted(boolean aborted, Status status, String endsOn) {
         Run run = new Run(rig);
         run.judge = label -> new CompletableFuture<>();
-        ManagedRelease managed = begin(run);
+        ManagedRelease managed = start(run);
         rig.until(() -> run.blocks.size() == 1);
         rig.ports.get("gd9-a").down();
         restart();
         Run after = new Run(rig);
 
         controller.resume(id -> true);
-        ManagedRelease resumed = controller.attend(managed.id(), RUN, StepCatalog.CANARY_BATCH, arguments(), after);
+        ManagedRelease resumed =
+                controller.startOrAttach(managed.id(), RUN, StepCatalog.CANARY_BATCH, arguments(), after);
         if (aborted) {
             resumed.command(Command.ABORT, "Ann");
         }
@@ -372,10 +373,10 @@ class ManagedReleasesTest {
     }
 
     @Test
-    void aReleaseThatHasNotBegunGivesUpAClusterThatDoesNotAnswer() {
+    void unstartedReleaseGivesUpOnUnreachableCluster() {
         rig.ports.get("gd9-a").down();
         Run run = new Run(rig);
-        begin(run);
+        start(run);
 
         rig.until(() -> run.outcome != null);
 
@@ -386,7 +387,7 @@ class ManagedReleasesTest {
     @Test
     void aRenamedJobKeepsItsReleases() {
         Run run = new Run(rig);
-        begin(run);
+        start(run);
 
         controller.renamed("shop/cart#", "shop/basket#");
 
@@ -397,17 +398,18 @@ class ManagedReleasesTest {
     }
 
     @Test
-    void aPauseThatOutlivesARestartIsOneEvent() {
+    void pauseAcrossRestartIsNotifiedOnce() {
         Run run = new Run(rig);
         run.judge = label -> new CompletableFuture<>();
-        ManagedRelease managed = begin(run);
+        ManagedRelease managed = start(run);
         rig.until(() -> run.blocks.size() == 1);
         managed.command(Command.PAUSE, "Ann");
         rig.time.advance(java.time.Duration.ofMinutes(1));
         restart();
         Run after = new Run(rig);
         controller.resume(id -> true);
-        ManagedRelease again = controller.attend(managed.id(), RUN, StepCatalog.CANARY_BATCH, arguments(), after);
+        ManagedRelease again =
+                controller.startOrAttach(managed.id(), RUN, StepCatalog.CANARY_BATCH, arguments(), after);
         rig.time.advance(java.time.Duration.ofMinutes(2));
 
         again.command(Command.RESUME, "Ann");

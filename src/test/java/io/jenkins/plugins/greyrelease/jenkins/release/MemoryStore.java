@@ -32,7 +32,7 @@ final class MemoryStore implements ManagedReleaseStore {
     }
 
     @Override
-    public TimelineRecorder.Archive drawing(SavedUndertaking managed) {
+    public TimelineRecorder.Archive timelineArchive(SavedUndertaking managed) {
         return new TimelineRecorder.Archive() {
             @Override
             public Optional<ReleaseTimeline> read() {

@@ -153,7 +153,7 @@ final class ObservedController {
     final List<MoveProgress> moves = new ArrayList<>();
     final SimulatedFleet clusters;
     final StandInMetrics metrics;
-    final RunNotifier news;
+    final RunNotifier notifier;
 
     /** The folder's rules, by cluster and namespace. */
     BiPredicate<String, String> allowed = (cluster, namespace) -> true;
@@ -187,7 +187,7 @@ final class ObservedController {
         RetryingClient client = new RetryingClient(network(), time, ids, RetryPolicy.USUAL);
         services = services(client);
         List<Destination> chats = CHATS.stream().map(form -> chat(form, client)).toList();
-        news = new RunNotifier(
+        notifier = new RunNotifier(
                 new NotificationSender(() -> chats, time, log::add),
                 new Tickets(services::jira, time, LinkStore.none(), (run, line) -> log.add(line), run -> false),
                 new Commits(services::gitlab, time, LinkStore.none(), (run, line) -> log.add(line), run -> false));
@@ -201,7 +201,7 @@ final class ObservedController {
                         time,
                         disk,
                         (run, namespace, names) -> releaseAccess.problems(namespace, names, List.of()),
-                        news,
+                        notifier,
                         run -> "https://jenkins.example/12/"),
                 ids,
                 name -> StepCatalog.named(name).orElseThrow());
@@ -210,9 +210,9 @@ final class ObservedController {
 
     private FakeNetwork network() {
         Map<String, Function<HttpCall, HttpReply>> sites = new TreeMap<>();
-        sites.put("sonar", new StandInSonar(time).obliging()::handle);
-        sites.put("jira", new StandInJira(false, time).obliging()::handle);
-        sites.put("gitlab", new StandInGitLab().obliging()::handle);
+        sites.put("sonar", new StandInSonar(time).createOnDemand()::handle);
+        sites.put("jira", new StandInJira(false, time).createOnDemand()::handle);
+        sites.put("gitlab", new StandInGitLab().createOnDemand()::handle);
         SOURCES.forEach(type -> sites.put(type, metrics.site(type)));
         byte[] accepted = "{\"code\":0,\"errcode\":0}".getBytes(StandardCharsets.UTF_8);
         CHATS.forEach(form -> sites.put(form, call -> HttpReply.of(200, "application/json", accepted)));
@@ -328,7 +328,7 @@ final class ObservedController {
         }
         Callbacks callbacks = new Callbacks(batch, block);
         if (task.isEmpty()) {
-            releases.add(managed.attend(null, RUN, step.getKey(), step.getValue(), callbacks));
+            releases.add(managed.startOrAttach(null, RUN, step.getKey(), step.getValue(), callbacks));
             return callbacks.outcome;
         }
         Access access = new Access();
@@ -336,7 +336,7 @@ final class ObservedController {
                 new RunRef(RUN, "https://jenkins.example/12/"),
                 callbacks,
                 new TaskEnvironment.Controller(
-                        () -> access.fleet, () -> services, () -> registries, time, news, managed));
+                        () -> access.fleet, () -> services, () -> registries, time, notifier, managed));
         return new TaskRunner(task.get(), host, access).start();
     }
 

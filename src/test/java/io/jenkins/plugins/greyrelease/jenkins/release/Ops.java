@@ -40,8 +40,8 @@ final class Ops {
     }
 
     /** Returns the distinct event IDs in order, without the release ID and time. */
-    List<String> heard() {
-        return receiver.taken().stream()
+    List<String> received() {
+        return receiver.accepted().stream()
                 .map(id -> id.replaceFirst("/ops [^/]+/cart/[^/]+/", "").replaceFirst("/2026.*", ""))
                 .toList();
     }

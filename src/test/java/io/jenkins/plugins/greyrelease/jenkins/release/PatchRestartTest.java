@@ -25,22 +25,22 @@ class PatchRestartTest {
     private final Ops ops = new Ops(rig.time);
 
     @Test
-    void theReleaseGoesOnWithThePatchThatItBeganWith() {
-        rig.invariants.began("cart");
-        ControllerProcess life = new ControllerProcess();
-        life.dieAt(call -> call.write() && "cart".equals(call.name()), 1, Moment.AFTER);
+    void releaseResumesWithItsOriginalPatch() {
+        rig.invariants.releaseStarted("cart");
+        ControllerProcess process = new ControllerProcess();
+        process.dieAt(call -> call.write() && "cart".equals(call.name()), 1, Moment.AFTER);
         Run before = new Run(rig);
         before.files.put("grace.yaml", "spec: {template: {spec: {terminationGracePeriodSeconds: 7}}}");
-        ManagedRelease begun = Run.controller(rig, life, disk, ops, List::of)
-                .attend(null, RUN, StepCatalog.CANARY_BATCH, ARGUMENTS, before);
-        rig.until(() -> !life.alive());
+        ManagedRelease started = Run.controller(rig, process, disk, ops, List::of)
+                .startOrAttach(null, RUN, StepCatalog.CANARY_BATCH, ARGUMENTS, before);
+        rig.until(() -> !process.alive());
         assertThat(rig.stable("gd9-a", "cart").getMetadata().getLabels()).containsKey("grey-release/release");
 
         Run after = new Run(rig);
         after.files.put("grace.yaml", "spec: {template: {spec: {terminationGracePeriodSeconds: 8}}}");
         ManagedReleases restarted = Run.controller(rig, new ControllerProcess(), disk, ops, List::of);
         restarted.resume(run -> true);
-        restarted.attend(begun.id(), RUN, StepCatalog.CANARY_BATCH, ARGUMENTS, after);
+        restarted.startOrAttach(started.id(), RUN, StepCatalog.CANARY_BATCH, ARGUMENTS, after);
         rig.until(() -> after.outcome != null);
 
         assertThat(after.outcome.status()).as(after.outcome.message()).isEqualTo(Status.SUCCESS);

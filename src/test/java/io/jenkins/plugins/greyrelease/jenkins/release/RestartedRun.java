@@ -65,7 +65,8 @@ final class RestartedRun {
             arguments.put("batches", List.of(1, "rest"));
         }
         start();
-        managedId = controller.attend(null, ID, step, arguments, callbacks).id();
+        managedId =
+                controller.startOrAttach(null, ID, step, arguments, callbacks).id();
         rig.until(() -> !callbacks.blocks.isEmpty());
         batch = callbacks.batch;
     }
@@ -80,7 +81,7 @@ final class RestartedRun {
     /** @param orderly whether the process releases its Leases first, as on SIGTERM */
     void restart(boolean orderly) {
         if (orderly) {
-            controller.letGo();
+            controller.detachAll();
             rig.time.advance(Duration.ofSeconds(2));
         }
         life.die();
@@ -94,7 +95,7 @@ final class RestartedRun {
     }
 
     void resumeStep() {
-        controller.attend(managedId, ID, step, arguments, callbacks);
+        controller.startOrAttach(managedId, ID, step, arguments, callbacks);
     }
 
     /** Starts or resumes a step inside the block. */
@@ -109,7 +110,7 @@ final class RestartedRun {
                         this::services,
                         () -> Registries.NONE,
                         scheduler,
-                        RunNotifiers.nobody(scheduler),
+                        RunNotifiers.none(scheduler),
                         controller));
         return new TaskRunner(StepCatalog.task(inner, given).orElseThrow(), host, TaskRunner.Rules.NONE).start();
     }

@@ -86,31 +86,31 @@ final class Run implements RunCallbacks {
 
     /** Creates a controller that stops with the given process and persists to the given store. */
     static ManagedReleases controller(
-            Rig rig, ControllerProcess life, MemoryStore disk, Ops ops, Supplier<List<String>> forbidden) {
-        return controller(rig, life, disk, ops, forbidden, () -> ExternalServices.NONE);
+            Rig rig, ControllerProcess process, MemoryStore disk, Ops ops, Supplier<List<String>> forbidden) {
+        return controller(rig, process, disk, ops, forbidden, () -> ExternalServices.NONE);
     }
 
     /** Creates a controller with external services. */
     static ManagedReleases controller(
             Rig rig,
-            ControllerProcess life,
+            ControllerProcess process,
             MemoryStore disk,
             Ops ops,
             Supplier<List<String>> forbidden,
             Supplier<ExternalServices> services) {
         return new ManagedReleases(
                 new ReleaseServices(
-                        rig.rollouts(life),
-                        () -> rig.fleet(life),
+                        rig.rollouts(process),
+                        () -> rig.fleet(process),
                         () -> rig.registries,
                         services,
-                        life.scheduler(rig.time),
+                        process.scheduler(rig.time),
                         disk,
                         (run, namespace, clusters) -> forbidden.get(),
                         new RunNotifier(
-                                ops.sender(life.scheduler(rig.time)),
-                                RunNotifiers.nobody(life.scheduler(rig.time)).tickets(),
-                                RunNotifiers.nobody(life.scheduler(rig.time)).commits()),
+                                ops.sender(process.scheduler(rig.time)),
+                                RunNotifiers.none(process.scheduler(rig.time)).tickets(),
+                                RunNotifiers.none(process.scheduler(rig.time)).commits()),
                         run -> "https://jenkins.example/" + run),
                 rig.ids(),
                 name -> StepCatalog.named(name).orElseThrow());

@@ -20,11 +20,11 @@ class SideBySideUndertakingsTest {
     private final Rig rig = new Rig(5, "gd9-a", "gd9-b").app("cart", 4).settled();
     private final MemoryStore disk = new MemoryStore();
     private final Ops ops = new Ops(rig.time);
-    private ControllerProcess life = new ControllerProcess();
+    private ControllerProcess process = new ControllerProcess();
     private ManagedReleases controller = controller();
 
     private ManagedReleases controller() {
-        return Run.controller(rig, life, disk, ops, List::of);
+        return Run.controller(rig, process, disk, ops, List::of);
     }
 
     private static Map<String, Object> arguments(String cluster, String image) {
@@ -42,19 +42,20 @@ class SideBySideUndertakingsTest {
     }
 
     /** Starts a release that waits in its first batch. */
-    private ManagedRelease begin(String cluster, String image, Run run) {
+    private ManagedRelease start(String cluster, String image, Run run) {
         run.judge = label -> new CompletableFuture<>();
-        ManagedRelease begun = controller.attend(null, RUN, StepCatalog.CANARY_BATCH, arguments(cluster, image), run);
+        ManagedRelease started =
+                controller.startOrAttach(null, RUN, StepCatalog.CANARY_BATCH, arguments(cluster, image), run);
         rig.until(() -> run.blocks.size() == 1);
-        return begun;
+        return started;
     }
 
     @Test
-    void eachHearsItsOwnOrders() {
+    void commandsAffectOnlyTheirOwnRelease() {
         Run first = new Run(rig);
         Run second = new Run(rig);
-        ManagedRelease production = begin("gd9-a", "cart:v2", first);
-        ManagedRelease staging = begin("gd9-b", "cart:v3", second);
+        ManagedRelease production = start("gd9-a", "cart:v2", first);
+        ManagedRelease staging = start("gd9-b", "cart:v3", second);
 
         staging.command(Command.ROLL_BACK_NOW, "Ann");
         rig.until(() -> second.outcome != null);
@@ -70,18 +71,18 @@ class SideBySideUndertakingsTest {
     }
 
     @Test
-    void afterARestartEachGoesOnWithItsOwnStep() {
-        ManagedRelease production = begin("gd9-a", "cart:v2", new Run(rig));
-        ManagedRelease staging = begin("gd9-b", "cart:v3", new Run(rig));
+    void eachReleaseResumesWithItsOwnStepAfterRestart() {
+        ManagedRelease production = start("gd9-a", "cart:v2", new Run(rig));
+        ManagedRelease staging = start("gd9-b", "cart:v3", new Run(rig));
         restart();
         Run first = new Run(rig);
         Run second = new Run(rig);
 
         // the steps resume in any order, and one of them has lost its release ID
         ManagedRelease found =
-                controller.attend(null, RUN, StepCatalog.CANARY_BATCH, arguments("gd9-b", "cart:v3"), second);
+                controller.startOrAttach(null, RUN, StepCatalog.CANARY_BATCH, arguments("gd9-b", "cart:v3"), second);
         assertThat(found.id()).isEqualTo(staging.id());
-        controller.attend(production.id(), RUN, StepCatalog.CANARY_BATCH, arguments("gd9-a", "cart:v2"), first);
+        controller.startOrAttach(production.id(), RUN, StepCatalog.CANARY_BATCH, arguments("gd9-a", "cart:v2"), first);
         rig.until(() -> first.outcome != null && second.outcome != null);
 
         assertThat(first.outcome.status()).as(first.outcome.message()).isEqualTo(Status.SUCCESS);
@@ -91,17 +92,17 @@ class SideBySideUndertakingsTest {
     }
 
     private void restart() {
-        life.die();
-        life = new ControllerProcess();
+        process.die();
+        process = new ControllerProcess();
         controller = controller();
         controller.resume(run -> true);
     }
 
     @Test
-    void aNewerOneIsRefusedAndToldOfTheOtherRunUnlessItSupersedes() {
-        begin("gd9-a", "cart:v2", new Run(rig));
+    void conflictingReleaseIsRejectedAndNamesTheOtherRun() {
+        start("gd9-a", "cart:v2", new Run(rig));
         Run refused = new Run(rig);
-        controller.attend(null, "shop/cart#8", StepCatalog.CANARY_BATCH, arguments("gd9-a", "cart:v3"), refused);
+        controller.startOrAttach(null, "shop/cart#8", StepCatalog.CANARY_BATCH, arguments("gd9-a", "cart:v3"), refused);
         rig.until(() -> refused.outcome != null);
         assertThat(refused.outcome.status()).isEqualTo(Status.REFUSED);
         assertThat(refused.outcome.message())
@@ -110,13 +111,14 @@ class SideBySideUndertakingsTest {
     }
 
     @Test
-    void aReleaseThatSupersedesAnotherDoesSoOverARestart() {
+    void supersedingContinuesAfterRestart() {
         Run old = new Run(rig);
-        ManagedRelease before = begin("gd9-a", "cart:v2", old);
-        Map<String, Object> asked = new TreeMap<>(arguments("gd9-a", "cart:v3"));
-        asked.put("supersede", true);
-        rig.invariants.began("cart");
-        ManagedRelease newer = controller.attend(null, "shop/cart#8", StepCatalog.CANARY_BATCH, asked, new Run(rig));
+        ManagedRelease before = start("gd9-a", "cart:v2", old);
+        Map<String, Object> supersedingArguments = new TreeMap<>(arguments("gd9-a", "cart:v3"));
+        supersedingArguments.put("supersede", true);
+        rig.invariants.releaseStarted("cart");
+        ManagedRelease newer = controller.startOrAttach(
+                null, "shop/cart#8", StepCatalog.CANARY_BATCH, supersedingArguments, new Run(rig));
         rig.until(() -> disk.open().size() == 2
                 && rig.stable("gd9-a", "cart")
                         .getMetadata()
@@ -127,8 +129,8 @@ class SideBySideUndertakingsTest {
         restart();
         Run first = new Run(rig);
         Run second = new Run(rig);
-        controller.attend(newer.id(), "shop/cart#8", StepCatalog.CANARY_BATCH, asked, second);
-        controller.attend(before.id(), RUN, StepCatalog.CANARY_BATCH, arguments("gd9-a", "cart:v2"), first);
+        controller.startOrAttach(newer.id(), "shop/cart#8", StepCatalog.CANARY_BATCH, supersedingArguments, second);
+        controller.startOrAttach(before.id(), RUN, StepCatalog.CANARY_BATCH, arguments("gd9-a", "cart:v2"), first);
         rig.until(() -> first.outcome != null && second.outcome != null);
 
         assertThat(first.outcome.status()).as(first.outcome.message()).isEqualTo(Status.ABORTED);

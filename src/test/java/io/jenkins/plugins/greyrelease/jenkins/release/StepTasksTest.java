@@ -15,7 +15,7 @@ class StepTasksTest {
     }
 
     @Test
-    void thePathOfARunDoesNotFollowTheCurrentRequest() {
+    void runPathIsIndependentOfCurrentRequest() {
         Object jenkins = fake(Map.of("getUrl", ""), ItemGroup.class);
         Object folder = fake(
                 Map.of("getParent", jenkins, "getShortUrl", "job/shop/", "getUrl", "me/my-views/view/all/job/shop/"),

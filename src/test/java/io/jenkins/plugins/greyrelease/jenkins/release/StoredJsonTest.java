@@ -17,7 +17,7 @@ class StoredJsonTest {
     private static final Path STORED = Path.of("src/test/resources/stored/93587392");
 
     @Test
-    void aJobStillKnowsWhichVersionRunsWhere() throws IOException {
+    void storedJobLedgerIsReadCompletely() throws IOException {
         VersionsInService versions = JobLedger.read(STORED.toFile());
 
         assertThat(versions.released()).containsExactly("shop/a2");
@@ -25,7 +25,7 @@ class StoredJsonTest {
     }
 
     @Test
-    void aRunStillHasTheTimelineOfItsRelease() throws IOException {
+    void storedTimelineIsReadCompletely() throws IOException {
         Path file = STORED.resolve("history.json");
 
         assertKeeps(file, new HistoryFile(() -> Optional.of(file)).read().orElseThrow());

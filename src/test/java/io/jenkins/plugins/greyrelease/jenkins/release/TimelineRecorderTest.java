@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class TimelineRecorderTest {
     private final VirtualTime time = new VirtualTime();
-    private final List<String> heard = new ArrayList<>();
+    private final List<String> received = new ArrayList<>();
 
     @TempDir
     private Path directory;
@@ -42,18 +42,18 @@ class TimelineRecorderTest {
     private final ReleaseHooks hooks = new ReleaseHooks() {
         @Override
         public CompletableFuture<Verdict> check(BatchReport batch) {
-            heard.add("check");
+            received.add("check");
             return CompletableFuture.completedFuture(new Verdict.Passed());
         }
 
         @Override
         public void event(ReleaseEvent event) {
-            heard.add(event.text());
+            received.add(event.text());
         }
 
         @Override
         public void changed() {
-            heard.add("changed");
+            received.add("changed");
         }
     };
 
@@ -61,7 +61,7 @@ class TimelineRecorderTest {
     private final class Shown implements Release {
         private final CompletableFuture<ReleaseResult> result = new CompletableFuture<>();
         private ReleaseStatus picture = pods(4, 0);
-        private int looks;
+        private int statusReads;
 
         @Override
         public List<Message> changes() {
@@ -95,7 +95,7 @@ class TimelineRecorderTest {
 
         @Override
         public ReleaseStatus picture() {
-            looks++;
+            statusReads++;
             return picture;
         }
 
@@ -108,7 +108,7 @@ class TimelineRecorderTest {
 
     private final Shown release = new Shown();
 
-    private static ReleaseStatus pods(int old, int fresh) {
+    private static ReleaseStatus pods(int oldPods, int newPods) {
         return new ReleaseStatus(
                 "x7f2a",
                 "cart",
@@ -117,7 +117,19 @@ class TimelineRecorderTest {
                 Course.FORWARD,
                 "batch 1 of 2 in gd9-a",
                 List.of(new ClusterPicture(
-                        "gd9-a", 1, 2, 4, old, old, fresh, fresh, Part.UNDER_WAY, "under way", false, 0.05, null)),
+                        "gd9-a",
+                        1,
+                        2,
+                        4,
+                        oldPods,
+                        oldPods,
+                        newPods,
+                        newPods,
+                        Part.UNDER_WAY,
+                        "under way",
+                        false,
+                        0.05,
+                        null)),
                 null);
     }
 
@@ -140,7 +152,7 @@ class TimelineRecorderTest {
     }
 
     @Test
-    void recordsEventsAndNumbersAndPassesEverythingOn() {
+    void recordsEventsAndPodCountsAndForwardsCallbacks() {
         TimelineRecorder history = history();
         ReleaseHooks watching = history.watching(hooks);
         history.recording();
@@ -152,7 +164,7 @@ class TimelineRecorderTest {
         time.advance(Duration.ofSeconds(10));
         watching.event(event(Kind.WROTE, "scale cart from 4 to 3"));
         assertThat(watching.check(null).join()).isInstanceOf(ReleaseHooks.Verdict.Passed.class);
-        assertThat(heard)
+        assertThat(received)
                 .containsExactly("batch 1: canary to 1 of 4 pods", "changed", "scale cart from 4 to 3", "check");
         ReleaseTimeline recording = history.recording();
         assertThat(recording.marks())
@@ -163,7 +175,7 @@ class TimelineRecorderTest {
     }
 
     @Test
-    void aBunchOfNewsIsOneLook() {
+    void burstOfChangesReadsStatusOnce() {
         TimelineRecorder history = history();
         ReleaseHooks watching = history.watching(hooks);
         history.follow(release);
@@ -171,11 +183,11 @@ class TimelineRecorderTest {
             watching.changed();
         }
         time.advance(Duration.ofSeconds(2));
-        assertThat(release.looks).isEqualTo(1);
+        assertThat(release.statusReads).isEqualTo(1);
     }
 
     @Test
-    void aRestartGoesOnWithTheSameDrawing() {
+    void timelineContinuesAfterRestart() {
         TimelineRecorder first = history();
         first.watching(hooks).event(event(Kind.STARTED, "begins release x7f2a"));
         first.follow(release);
@@ -190,7 +202,7 @@ class TimelineRecorderTest {
     }
 
     @Test
-    void theEndIsKeptAtOnce() {
+    void finalStatusIsSavedImmediately() {
         TimelineRecorder history = history();
         history.follow(release);
         time.advance(Duration.ofSeconds(1));
@@ -200,7 +212,7 @@ class TimelineRecorderTest {
     }
 
     @Test
-    void beforePreflightHasPassedThereAreWordsButNoNumbers() {
+    void preflightRecordsStatusButNoSamples() {
         release.picture = new ReleaseStatus(
                 "",
                 "cart",
@@ -218,7 +230,7 @@ class TimelineRecorderTest {
     }
 
     @Test
-    void aReleaseThatIsLookedAtAnewIsShownAsItWasSeenLast() {
+    void resumedReleaseShowsLastKnownClustersDuringPreflight() {
         TimelineRecorder first = history();
         first.follow(release);
         time.advance(Duration.ofSeconds(10));
@@ -236,7 +248,7 @@ class TimelineRecorderTest {
     }
 
     @Test
-    void aFileThatCannotBeUnderstoodBeginsAnew() throws IOException {
+    void corruptFileStartsNewTimeline() throws IOException {
         Files.createDirectories(file().getParent());
         Files.writeString(file(), "{\"start\": [");
         assertThat(history().recording().marks()).isEmpty();
@@ -247,16 +259,16 @@ class TimelineRecorderTest {
     }
 
     @Test
-    void aRunThatIsGoneLosesItsDrawingAndNothingElse() {
+    void recordingContinuesInMemoryWhenRunIsDeleted() {
         TimelineRecorder history = new TimelineRecorder(time, new HistoryFile(Optional::empty));
         history.watching(hooks).event(event(Kind.STARTED, "begins release x7f2a"));
         time.advance(Duration.ofSeconds(10));
         assertThat(history.recording().marks()).hasSize(1);
-        assertThat(heard).hasSize(1);
+        assertThat(received).hasSize(1);
     }
 
     @Test
-    void whatTheFirstVersionWroteIsStillRead() throws IOException {
+    void readsOriginalFileFormat() throws IOException {
         Files.createDirectories(file().getParent());
         Files.writeString(file(), """
             {"start": 1767600000.000000000, "someday": {"more": 1},
@@ -275,7 +287,7 @@ class TimelineRecorderTest {
     }
 
     @Test
-    void aReleaseThatFlickersForDaysStaysAFileThatOpens() {
+    void timelineOfLongFlappingReleaseStaysBounded() {
         ReleaseTimeline recording = ReleaseTimeline.empty(time.now());
         for (int i = 1; i <= 20_000; i++) {
             recording = recording

@@ -15,26 +15,26 @@ class WorkspaceFilesTest {
 
     /** An infinite stream, like {@code /dev/zero} or a file that grows while it is read. */
     private static final class Endless extends InputStream {
-        private long given;
+        private long bytesRead;
 
         @Override
         public int read() {
-            given++;
+            bytesRead++;
             return 'x';
         }
     }
 
     @Test
-    void aFileWithoutAnEndIsReadAsFarAsAManifestMayGo() {
+    void infiniteFileIsReadOnlyUpToSizeLimit() {
         Endless endless = new Endless();
         assertThatThrownBy(() -> WorkspaceFiles.text("app.yaml", endless))
                 .isInstanceOf(RefusedException.class)
                 .hasMessage("'app.yaml' has more than 8388608 bytes, the most that is read of such a file");
-        assertThat(endless.given).isEqualTo(Manifests.BIGGEST + 1);
+        assertThat(endless.bytesRead).isEqualTo(Manifests.MAX_BYTES + 1);
     }
 
     @Test
-    void whatIsNoTextIsSaid() throws IOException {
+    void invalidUtf8IsRejected() throws IOException {
         byte[] text = "kind: Deployment".getBytes(StandardCharsets.UTF_8);
         assertThat(WorkspaceFiles.text("app.yaml", new ByteArrayInputStream(text)))
                 .isEqualTo("kind: Deployment");

@@ -25,7 +25,7 @@ class FormValuesTest {
     }
 
     @Test
-    void aLineOfBatchesBecomesWhatAJenkinsfileSays() {
+    void formTextIsConvertedToJenkinsfileValues() {
         assertThat(typed("canaryBatch", "batches", "1, 50%,rest")).isEqualTo(List.of(1, "50%", "rest"));
         assertThat(typed("canaryBatch", "clusters", "gd9-a, idc:gd10")).isEqualTo(List.of("gd9-a", "idc:gd10"));
         assertThat(typed("canaryBatch", "maxSurge", "2")).isEqualTo(2);
@@ -81,7 +81,7 @@ class FormValuesTest {
     void theDefaultThatAFieldShowsCanBeTyped() {
         for (StepSpec spec : StepCatalog.all()) {
             for (Parameter<?> parameter : spec.parameters()) {
-                FormValues.arguments(spec, Map.of(parameter.name(), parameter.otherwise())::get)
+                FormValues.arguments(spec, Map.of(parameter.name(), parameter.defaultDescription())::get)
                         .forEach((name, value) -> assertThat(StepArguments.problems(spec, name, value))
                                 .isEmpty());
             }
@@ -95,7 +95,7 @@ class FormValuesTest {
         "metricGate,serviceLabel,backend",
         "metricGate,bad,total{SERVICES}"
     })
-    void aFieldThatDependsOnAnotherShowsNoErrorByItself(String step, String name, String value) {
+    void dependentFieldIsValidOnItsOwn(String step, String name, String value) {
         assertThat(FormValues.problems(StepCatalog.named(step).orElseThrow(), name, value))
                 .isEmpty();
     }
@@ -111,10 +111,10 @@ class FormValuesTest {
     }
 
     @Test
-    void aValueIsShownAsItCanBeTypedAgain() {
-        assertThat(FormValues.shown(StepCatalog.CANARY_BATCH, "batches", List.of(1, "50%", "rest")))
+    void valueIsFormattedAsValidInput() {
+        assertThat(FormValues.format(StepCatalog.CANARY_BATCH, "batches", List.of(1, "50%", "rest")))
                 .isEqualTo("1, 50%, rest");
-        assertThat(FormValues.shown(StepCatalog.CANARY_BATCH, "batches", null)).isEmpty();
+        assertThat(FormValues.format(StepCatalog.CANARY_BATCH, "batches", null)).isEmpty();
     }
 
     @Test
@@ -127,7 +127,7 @@ class FormValuesTest {
                 List<Object> values =
                         Map.of(Type.TEXTS, lists, Type.ANY, maps).getOrDefault(parameter.type(), List.of());
                 for (Object value : values) {
-                    String shown = FormValues.shown(spec, parameter.name(), value);
+                    String shown = FormValues.format(spec, parameter.name(), value);
                     assertThat(typed(spec.name(), parameter.name(), shown))
                             .as("%s %s: %s", spec.name(), parameter.name(), shown)
                             .isEqualTo(value);
@@ -138,13 +138,13 @@ class FormValuesTest {
 
     @ParameterizedTest
     @CsvSource({"batches,1;x,x", "image,Not An Image,image", "maxParallel,1.7,whole number", "soak,soon,duration"})
-    void whatIsWrongWithOneFieldIsSaid(String name, String value, String said) {
+    void invalidFieldIsReported(String name, String value, String expectedMessage) {
         assertThat(FormValues.problems(StepCatalog.CANARY_BATCH, name, value.replace(';', ',')))
                 .hasSize(1)
                 .first()
                 .asString()
                 .startsWith(name + ": ")
-                .contains(said);
+                .contains(expectedMessage);
     }
 
     @ParameterizedTest
@@ -156,7 +156,7 @@ class FormValuesTest {
         "app,''",
         "image,r/cart:${V}"
     })
-    void aGoodFieldIsLeftInPeace(String name, String value) {
+    void validFieldHasNoProblems(String name, String value) {
         assertThat(FormValues.problems(StepCatalog.CANARY_BATCH, name, value)).isEmpty();
     }
 }

@@ -18,7 +18,7 @@ class GreyStepDescriptorTest {
 
     /** {@code StepsTest} verifies this in a real Jenkins. */
     @Test
-    void jenkinsHearsThatABlockMayFollowAndThatItNeedNot() {
+    void optionalBlockIsReportedAsAllowedButNotRequired() {
         StepDescriptor optional = new ClusterFailoverStep.DescriptorImpl();
         assertThat(parseArgs(optional)).isTrue();
         assertThat(invokeStep(optional)).isFalse();

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class GreyStepTest {
 
     @Test
-    void whatAStepKeepsIsPlain() {
+    void argumentsAreStoredAsPlainCopies() {
         List<Object> given = new ArrayList<>(List.of(new StringBuilder("a")));
         JiraChangeStep step = new JiraChangeStep();
         step.setFields(Map.of("labels", given, "x", new Object()));
@@ -31,11 +31,12 @@ class GreyStepTest {
     }
 
     @Test
-    void aStepThatRunsABlockIsRefusedWithoutOneBeforeAnythingHappens() {
-        assertThatThrownBy(() -> GreyStep.needBlock(NodeMaintenanceArgs.SPEC, false))
+    void missingRequiredBlockIsRejected() {
+        assertThatThrownBy(() -> GreyStep.requireBlock(NodeMaintenanceArgs.SPEC, false))
                 .isInstanceOf(AbortException.class)
                 .hasMessageContaining("nodeMaintenance needs a block");
-        assertThatCode(() -> GreyStep.needBlock(NodeMaintenanceArgs.SPEC, true)).doesNotThrowAnyException();
-        assertThatCode(() -> GreyStep.needBlock(PdbGuardArgs.SPEC, false)).doesNotThrowAnyException();
+        assertThatCode(() -> GreyStep.requireBlock(NodeMaintenanceArgs.SPEC, true))
+                .doesNotThrowAnyException();
+        assertThatCode(() -> GreyStep.requireBlock(PdbGuardArgs.SPEC, false)).doesNotThrowAnyException();
     }
 }

@@ -145,7 +145,7 @@ public final class JenkinsBinding {
             }
         }
         try {
-            GreyStep.needBlock(spec, block);
+            GreyStep.requireBlock(spec, block);
             return Optional.of(step);
         } catch (AbortException e) {
             return Optional.empty();

@@ -42,7 +42,7 @@ class PipelineStepContextTest {
     }
 
     @Test
-    void anAbortedTaskLogsWhatItLeavesBehindAndRethrowsTheInterruption() {
+    void abortedTaskLogsItsMessageAndRethrowsInterruption() {
         Throwable abort = new FlowInterruptedException(Result.ABORTED, true);
 
         step.finishTask(new StepOutcome(Status.ABORTED, "pods run in both clusters", Map.of()), null, abort);
@@ -52,7 +52,7 @@ class PipelineStepContextTest {
     }
 
     @Test
-    void aTaskWhoseBlockFailsLogsWhatItLeavesBehindAndRethrowsTheFailure() {
+    void taskWithFailedBlockLogsItsMessageAndRethrowsFailure() {
         Throwable failure = new IllegalStateException("DNS is down");
 
         step.finishTask(new StepOutcome(Status.FAILURE, "pods run in both clusters", Map.of()), failure, null);
@@ -70,7 +70,7 @@ class PipelineStepContextTest {
     }
 
     @Test
-    void aFileOutsideOfNodeAdvisesOnlyWhatHelpsForEveryParameter() {
+    void readingFileWithoutWorkspaceSuggestsNodeBlock() {
         assertThatThrownBy(() -> new PipelineStepContext(new Context(), "canaryBatch")
                         .readFile("plan.json")
                         .join())

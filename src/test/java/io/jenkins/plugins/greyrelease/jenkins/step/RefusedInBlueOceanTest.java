@@ -10,7 +10,7 @@ class RefusedInBlueOceanTest {
 
     /** Blue Ocean shows an error's {@code message} field. For any other body it shows only the status. */
     @Test
-    void theReasonIsSentWhereBlueOceanLooksForIt() throws IOException {
+    void reasonIsSentInMessageField() throws IOException {
         SentResponse sent = new SentResponse();
 
         new RefusedInBlueOcean("alice said yes, \"ok\", which does not count")

@@ -36,7 +36,7 @@ class ReleaseBlocksTest {
     }
 
     @Test
-    void aStoredBlockKnowsItsBatchUntilItEnds() {
+    void deserializedBlockKeepsItsBatchUntilItEnds() {
         StepBlock stored = FakeBodies.copy(running("x7f2a"));
         ReleaseBlocks.add(run, "3", stored);
 

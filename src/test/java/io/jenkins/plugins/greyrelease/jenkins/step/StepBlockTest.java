@@ -17,7 +17,7 @@ class StepBlockTest {
     private final StepBlock block = new StepBlock();
 
     @Test
-    void aRunThatPassesIsAPassedCheck() {
+    void successfulBlockPassesCheck() {
         CompletableFuture<Verdict> verdict = block.run(bodies, FIRST, "batch 1/2 gd9-a");
         assertThat(bodies.labels).containsExactly("batch 1/2 gd9-a");
 
@@ -28,7 +28,7 @@ class StepBlockTest {
     }
 
     @Test
-    void aRunThatThrowsIsAFailedCheckAndKeepsWhatItThrew() {
+    void throwingBlockFailsCheckAndKeepsException() {
         CompletableFuture<Verdict> verdict = block.run(bodies, FIRST, "one");
 
         bodies.running().onFailure(null, new IllegalStateException("too many errors"));
@@ -38,7 +38,7 @@ class StepBlockTest {
     }
 
     @Test
-    void aCancelledCheckInterruptsItsRunAndTheNextWaitsForItsEnd() {
+    void cancelledCheckInterruptsBlockAndNextCheckWaitsForIt() {
         CompletableFuture<Verdict> first = block.run(bodies, FIRST, "one");
         first.cancel(false);
         assertThat(bodies.cancelled()).isEqualTo(1);
@@ -53,19 +53,19 @@ class StepBlockTest {
     }
 
     @Test
-    void aRunThatBeganBeforeARestartIsJoinedAndNotRepeated() {
+    void blockStartedBeforeRestartIsJoinedNotRepeated() {
         block.run(bodies, FIRST, "one");
-        StepBlock back = FakeBodies.copy(block);
+        StepBlock restored = FakeBodies.copy(block);
 
-        CompletableFuture<Verdict> verdict = back.run(bodies, FIRST, "one");
-        FakeBodies.callbackOf(back).onSuccess(null, null);
+        CompletableFuture<Verdict> verdict = restored.run(bodies, FIRST, "one");
+        FakeBodies.callbackOf(restored).onSuccess(null, null);
 
         assertThat(bodies.labels).containsExactly("one");
         assertThat(verdict).isCompletedWithValue(new Verdict.Passed());
     }
 
     @Test
-    void aRunThatAnotherVersionBeganWithOtherVariablesIsJoinedToo() {
+    void blockStartedByOtherVersionWithOtherVariablesIsJoined() {
         Map<String, String> more = Map.of("GREY_BATCH", "1", "GREY_LATER", "x");
         for (List<Map<String, String>> versions : List.of(List.of(FIRST, more), List.of(more, FIRST))) {
             StepBlock before = new StepBlock();
@@ -82,13 +82,13 @@ class StepBlockTest {
     }
 
     @Test
-    void aRunThatEndedWhileNobodyListenedAnswersWhenItIsAskedFor() {
+    void undeliveredVerdictIsDeliveredOnceOnRequest() {
         block.run(bodies, FIRST, "one");
-        StepBlock back = FakeBodies.copy(block);
-        FakeBodies.callbackOf(back).onFailure(null, new IllegalStateException("bad"));
+        StepBlock restored = FakeBodies.copy(block);
+        FakeBodies.callbackOf(restored).onFailure(null, new IllegalStateException("bad"));
 
-        assertThat(back.run(bodies, FIRST, "one")).isCompletedWithValue(new Verdict.Rejected("bad"));
-        assertThat(back.run(bodies, FIRST, "again"))
+        assertThat(restored.run(bodies, FIRST, "one")).isCompletedWithValue(new Verdict.Rejected("bad"));
+        assertThat(restored.run(bodies, FIRST, "again"))
                 .as("asked once more, it runs once more")
                 .isNotDone();
         assertThat(bodies.labels).containsExactly("one", "again");
@@ -107,7 +107,7 @@ class StepBlockTest {
     }
 
     @Test
-    void aRunIsJoinedIfTheAppWasScaledDuringTheRestart() {
+    void blockIsJoinedIfAppWasScaledDuringRestart() {
         block.run(bodies, Map.of("GREY_BATCH", "1", "GREY_BATCHES", "2"), "one");
         FakeBodies.copy(block).run(bodies, Map.of("GREY_BATCH", "1", "GREY_BATCHES", "3"), "again");
         assertThat(bodies.cancelled()).isZero();
@@ -115,7 +115,7 @@ class StepBlockTest {
     }
 
     @Test
-    void theStepEndsOnlyWhenNoRunIsUnderWay() {
+    void stepEndsOnlyWhenBlockIsIdle() {
         AtomicBoolean idle = new AtomicBoolean();
         block.run(bodies, FIRST, "one");
 

@@ -7,18 +7,19 @@ import org.junit.jupiter.api.Test;
 class VoteFieldTest {
 
     @Test
-    void theCommentOfANoIsFoundAmongTheFieldsOfItsForm() {
-        assertThat(VoteField.sent("{\"parameter\":{\"name\":\"comment\",\"value\":\"wrong day\"},\"abort\":\"\"}"))
+    void rejectionCommentIsExtractedFromForm() {
+        assertThat(VoteField.submittedComment(
+                        "{\"parameter\":{\"name\":\"comment\",\"value\":\"wrong day\"},\"abort\":\"\"}"))
                 .isEqualTo("wrong day");
-        assertThat(VoteField.sent("{\"parameter\":[{\"name\":\"vote\",\"value\":\"reject\"},"
+        assertThat(VoteField.submittedComment("{\"parameter\":[{\"name\":\"vote\",\"value\":\"reject\"},"
                         + "{\"name\":\"comment\",\"value\":\"wrong day\"}]}"))
                 .isEqualTo("wrong day");
     }
 
     @Test
     void anAnswerWithoutAFormHasNoComment() {
-        assertThat(VoteField.sent(null)).isEmpty();
-        assertThat(VoteField.sent("{}")).isEmpty();
-        assertThat(VoteField.sent("none")).isEmpty();
+        assertThat(VoteField.submittedComment(null)).isEmpty();
+        assertThat(VoteField.submittedComment("{}")).isEmpty();
+        assertThat(VoteField.submittedComment("none")).isEmpty();
     }
 }

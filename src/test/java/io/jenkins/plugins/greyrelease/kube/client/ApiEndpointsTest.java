@@ -20,7 +20,7 @@ class ApiEndpointsTest {
     private Path dir;
 
     @Test
-    void aContextIsWhatItsClusterAndUserSay() {
+    void contextResolvesToItsClusterAndUser() {
         ApiEndpoint endpoint = ApiEndpoints.of(new ClusterLogin.Kubeconfig(config("token: " + SECRET), "gd9-a"));
 
         assertThat(endpoint.connection().server()).isEqualTo("https://gd9-a.example:6443");
@@ -29,14 +29,14 @@ class ApiEndpointsTest {
     }
 
     @Test
-    void aContextThatIsNotThereIsNotReplacedByTheCurrentOne() {
+    void missingContextDoesNotFallBackToCurrentContext() {
         assertThatThrownBy(() -> ApiEndpoints.of(new ClusterLogin.Kubeconfig(config("token: x"), "gd9-b")))
                 .isInstanceOf(LoginException.class)
                 .hasMessage("the kubeconfig has no context 'gd9-b'; did you mean 'gd9-a'? (known: gd9-a)");
     }
 
     @Test
-    void aKubeconfigFromElsewhereMayNotNameFilesOfThisMachine() {
+    void credentialKubeconfigMayNotReferenceLocalFiles() {
         assertThatThrownBy(
                         () -> ApiEndpoints.of(new ClusterLogin.Kubeconfig(config("tokenFile: /etc/shadow"), "gd9-a")))
                 .isInstanceOf(LoginException.class)
@@ -45,7 +45,7 @@ class ApiEndpointsTest {
     }
 
     @Test
-    void aKubeconfigOfThisMachineNamesFilesBesideIt() throws IOException {
+    void localKubeconfigResolvesRelativePaths() throws IOException {
         Files.writeString(dir.resolve("token"), SECRET + "\n");
         Path file = Files.writeString(dir.resolve("config"), config("tokenFile: token"));
 
@@ -57,14 +57,14 @@ class ApiEndpointsTest {
     }
 
     @Test
-    void aCommandThatSignsInIsRefused() {
+    void execCredentialPluginIsRejected() {
         String exec = "exec: {apiVersion: client.authentication.k8s.io/v1, command: aws}";
         assertThatThrownBy(() -> ApiEndpoints.of(new ClusterLogin.Kubeconfig(config(exec), "gd9-a")))
                 .hasMessageContaining("signs in with a command (exec)");
     }
 
     @Test
-    void whatIsNoKubeconfigIsNotQuoted() {
+    void invalidKubeconfigIsNotQuotedInError() {
         assertThatThrownBy(() -> ApiEndpoints.of(new ClusterLogin.Kubeconfig("token: [" + SECRET, "gd9-a")))
                 .isInstanceOf(LoginException.class)
                 .hasMessage("the kubeconfig is no kubeconfig: line 1, column 21: not YAML")
@@ -75,7 +75,7 @@ class ApiEndpointsTest {
     }
 
     @Test
-    void textIsReadAsKubectlReadsIt() {
+    void stringsAreParsedAsInKubectl() {
         assertThat(ApiEndpoints.of(new ClusterLogin.Kubeconfig("--- # mine\n" + config("token: '0123'"), "gd9-a"))
                         .authorization())
                 .contains("Bearer 0123");
@@ -89,7 +89,7 @@ class ApiEndpointsTest {
     }
 
     @Test
-    void aServiceAccountsTokenIsReadAnew() throws IOException {
+    void serviceAccountTokenIsReread() throws IOException {
         Files.writeString(dir.resolve("ca.crt"), "PEM");
         Files.writeString(dir.resolve("token"), "first\n");
         ClusterLogin login = new ClusterLogin.ServiceAccount("https://10.0.0.1:443", dir);
@@ -103,7 +103,7 @@ class ApiEndpointsTest {
     }
 
     @Test
-    void nothingShowsASecret() {
+    void toStringContainsNoSecret() {
         ClusterLogin.Token token = new ClusterLogin.Token("https://gd9-a", Optional.empty(), SECRET);
         ClusterLogin.Certificate own = new ClusterLogin.Certificate("https://gd9-a", Optional.empty(), "cert", SECRET);
         ClusterLogin.Kubeconfig config = new ClusterLogin.Kubeconfig(config("token: " + SECRET), "gd9-a");
@@ -114,7 +114,7 @@ class ApiEndpointsTest {
     }
 
     @Test
-    void anEllipticKeyIsKnownHoweverItIsWritten() throws Exception {
+    void ellipticKeyInPkcs8IsDetected() throws Exception {
         KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
         generator.initialize(new ECGenParameterSpec("secp256r1"));
         String pem = "-----BEGIN PRIVATE KEY-----\n"

@@ -11,11 +11,11 @@ import org.junit.jupiter.api.Test;
 class ApiSessionsTest {
     private final VirtualTime time = new VirtualTime();
     private ClusterLogin login = token("https://gd9-a.example", "first");
-    private int asked;
+    private int credentialReads;
     private final ApiSessions sessions = new ApiSessions(
             "gd9-a",
             () -> {
-                asked++;
+                credentialReads++;
                 return login;
             },
             time,
@@ -27,22 +27,22 @@ class ApiSessionsTest {
     }
 
     @Test
-    void theLoginIsAskedForAgainEveryHalfMinuteThatThereAreCalls() {
+    void credentialsAreRereadEvery30SecondsWhileInUse() {
         session();
         for (int second = 0; second < 30; second++) {
             time.advance(Duration.ofSeconds(1));
             session();
         }
-        assertThat(asked).isEqualTo(1);
+        assertThat(credentialReads).isEqualTo(1);
         time.advance(Duration.ofSeconds(1));
         session();
-        assertThat(asked).isEqualTo(2);
+        assertThat(credentialReads).isEqualTo(2);
         time.advance(Duration.ofHours(1));
-        assertThat(asked).as("nobody called").isEqualTo(2);
+        assertThat(credentialReads).as("nobody called").isEqualTo(2);
     }
 
     @Test
-    void anotherTokenGoesThroughTheSameConnections() {
+    void rotatedTokenReusesConnections() {
         ApiSession before = session();
         login = token("https://gd9-a.example", "second");
         time.advance(Duration.ofSeconds(31));
@@ -53,7 +53,7 @@ class ApiSessionsTest {
     }
 
     @Test
-    void anotherAddressGetsConnectionsOfItsOwnAndTheOldOnesEnd() {
+    void changedUrlOpensNewConnectionsAndClosesOldOnes() {
         ApiSession before = session();
         login = token("https://gd9-new.example", "first");
         time.advance(Duration.ofSeconds(31));
@@ -63,13 +63,13 @@ class ApiSessionsTest {
     }
 
     @Test
-    void manyWhoAreRefusedAskOnce() {
+    void repeatedRejectionsRereadCredentialsOnce() {
         ApiSession before = session();
         login = token("https://gd9-a.example", "second");
 
-        ApiSession first = sessions.refused(before).join();
-        assertThat(sessions.refused(before).join()).isSameAs(first);
-        assertThat(asked).isEqualTo(2);
+        ApiSession first = sessions.onUnauthorized(before).join();
+        assertThat(sessions.onUnauthorized(before).join()).isSameAs(first);
+        assertThat(credentialReads).isEqualTo(2);
     }
 
     private ApiSession session() {

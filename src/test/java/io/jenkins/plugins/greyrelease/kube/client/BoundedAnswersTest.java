@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class BoundedAnswersTest {
-    private static final int MOST = 100_000;
+    private static final int MAX_BYTES = 100_000;
 
     private final ScriptedServer server = new ScriptedServer(() -> "t");
 
@@ -26,7 +26,7 @@ class BoundedAnswersTest {
 
     private String read(Request.Builder request) throws IOException {
         OkHttpClient client = new OkHttpClient.Builder()
-                .addInterceptor(new BoundedAnswers(MOST))
+                .addInterceptor(new BoundedAnswers(MAX_BYTES))
                 .build();
         try (Response response =
                 client.newCall(request.url(server.url()).build()).execute()) {
@@ -37,7 +37,7 @@ class BoundedAnswersTest {
         }
     }
 
-    private void packed(int bytes) {
+    private void respondGzipped(int bytes) {
         server.then(exchange -> {
             exchange.getResponseHeaders().set("Content-Encoding", "gzip");
             exchange.sendResponseHeaders(200, 0);
@@ -48,31 +48,31 @@ class BoundedAnswersTest {
     }
 
     @Test
-    void anAnswerOfThatLengthIsReadWhole() throws IOException {
-        packed(MOST);
-        assertThat(read(new Request.Builder())).hasSize(MOST);
+    void responseAtLimitIsReadCompletely() throws IOException {
+        respondGzipped(MAX_BYTES);
+        assertThat(read(new Request.Builder())).hasSize(MAX_BYTES);
     }
 
     @Test
-    void aLongerOneIsGivenUpHoweverSmallItTravels() {
-        packed(MOST + 1);
-        assertThatThrownBy(() -> read(new Request.Builder())).hasMessage("it has more than " + MOST + " bytes");
+    void limitAppliesToUncompressedSize() {
+        respondGzipped(MAX_BYTES + 1);
+        assertThatThrownBy(() -> read(new Request.Builder())).hasMessage("it has more than " + MAX_BYTES + " bytes");
     }
 
     @Test
-    void whatGoesOnLineByLineHasNoEnd() throws IOException {
-        packed(2 * MOST);
-        assertThat(read(new Request.Builder().header(OpenStreams.NAME, "1"))).hasSize(2 * MOST);
+    void streamsAreNotLimited() throws IOException {
+        respondGzipped(2 * MAX_BYTES);
+        assertThat(read(new Request.Builder().header(OpenStreams.NAME, "1"))).hasSize(2 * MAX_BYTES);
     }
 
     @Test
-    void theClientSaysWhoseAnswerItIs() {
-        server.then(exchange -> exchange.sendResponseHeaders(200, BoundedAnswers.MOST + 1));
+    void oversizedResponseErrorNamesClusterAndOperation() {
+        server.then(exchange -> exchange.sendResponseHeaders(200, BoundedAnswers.MAX_BYTES + 1));
 
-        var refusal = refusal(server.cluster().get(Kind.CONFIG_MAP, "shop", "one"));
+        var error = refusal(server.cluster().get(Kind.CONFIG_MAP, "shop", "one"));
 
-        assertThat(refusal.reason()).isEqualTo(Reason.SERVER_ERROR);
-        assertThat(refusal)
+        assertThat(error.reason()).isEqualTo(Reason.SERVER_ERROR);
+        assertThat(error)
                 .hasMessage("cluster gd9-a: get configmap/one in shop: the answer cannot be read (it has more than"
                         + " 268435456 bytes); is this address a Kubernetes API server?");
     }

@@ -45,13 +45,13 @@ class ComputedListsTest {
         server.close();
     }
 
-    private <T extends HasMetadata> Listing<T> list(Kind<T> kind, String answer) {
-        server.then(200, answer);
+    private <T extends HasMetadata> Listing<T> list(Kind<T> kind, String response) {
+        server.then(200, response);
         return get(server.cluster().list(kind, "shop", Selector.EVERYTHING));
     }
 
     @Test
-    void whatMetricsServerAnswersIsAList() {
+    void parsesMetricsServerList() {
         Listing<GenericKubernetesResource> all = list(Kind.POD_METRICS, POD_METRICS);
 
         assertThat(all.resourceVersion()).isEmpty();
@@ -65,7 +65,7 @@ class ComputedListsTest {
     }
 
     @Test
-    void withoutPodsItIsAnEmptyOne() {
+    void parsesEmptyMetricsServerList() {
         assertThat(list(Kind.POD_METRICS, NO_POD_METRICS).items()).isEmpty();
     }
 
@@ -83,7 +83,7 @@ class ComputedListsTest {
 
     /** Without a resourceVersion, a watch could not continue from the list and might miss changes. */
     @Test
-    void aListOfStoredObjectsNeedsItsVersion() {
+    void builtInListWithoutResourceVersionIsRejected() {
         server.then(200, "{\"kind\":\"PodList\",\"apiVersion\":\"v1\",\"metadata\":{},\"items\":[]}");
 
         assertThat(refusal(server.cluster().list(Kind.POD, "shop", Selector.EVERYTHING)))
@@ -92,8 +92,8 @@ class ComputedListsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"{}", "{\"items\":[]}", "{\"kind\":\"Status\",\"metadata\":{}}", "[]"})
-    void anythingElseIsNoList(String answer) {
-        server.then(200, answer);
+    void nonListResponseIsRejected(String response) {
+        server.then(200, response);
 
         assertThat(refusal(server.cluster().list(Kind.POD_METRICS, "shop", Selector.EVERYTHING)))
                 .hasMessageContaining("it is no list");

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 class EventStreamTest {
     private volatile String token = "t-first";
     private final ScriptedServer server = new ScriptedServer(() -> token);
-    private final Heard heard = new Heard();
+    private final Heard listener = new Heard();
 
     @AfterEach
     void close() {
@@ -34,7 +34,7 @@ class EventStreamTest {
     }
 
     @Test
-    void asksForBookmarksAndAnEndAndTellsWhatComesHoweverItIsCut() throws Exception {
+    void requestsBookmarksAndTimeoutAndParsesFragmentedEvents() throws Exception {
         String events = "{\"type\":\"ADDED\",\"object\":" + configMap("one") + "}\n"
                 + "{\"type\":\"BOOKMARK\",\"object\":{\"kind\":\"ConfigMap\",\"metadata\":{\"resourceVersion\":\"12\"}}}\n";
         server.then(exchange -> {
@@ -47,9 +47,9 @@ class EventStreamTest {
         });
         watch();
 
-        assertThat(heard.end().reason()).isEqualTo(KubeException.Reason.UNREACHABLE);
-        assertThat(heard.end()).hasMessageContaining("the server ended the watch");
-        assertThat(heard.lines).containsExactly("opened", "ADDED one", "bookmark 12");
+        assertThat(listener.end().reason()).isEqualTo(KubeException.Reason.UNREACHABLE);
+        assertThat(listener.end()).hasMessageContaining("the server ended the watch");
+        assertThat(listener.lines).containsExactly("opened", "ADDED one", "bookmark 12");
         assertThat(server.last().line())
                 .startsWith("GET /api/v1/namespaces/shop/configmaps?watch=true&allowWatchBookmarks=true"
                         + "&resourceVersion=5&timeoutSeconds=")
@@ -57,13 +57,13 @@ class EventStreamTest {
     }
 
     @Test
-    void anExpiredVersionIsSaidInTheStreamOrAtOnce() throws Exception {
+    void expiredVersionIsDetectedInErrorEventAndStatusCode() throws Exception {
         server.then(exchange -> lines(
                 exchange,
                 "{\"type\":\"ERROR\",\"object\":" + status(410, "Expired", "too old resource version") + "}"));
         watch();
-        assertThat(heard.end().reason()).isEqualTo(KubeException.Reason.EXPIRED);
-        assertThat(heard.lines).containsExactly("opened");
+        assertThat(listener.end().reason()).isEqualTo(KubeException.Reason.EXPIRED);
+        assertThat(listener.lines).containsExactly("opened");
 
         server.then(410, status(410, "Expired", "too old resource version"));
         Heard second = new Heard();
@@ -73,16 +73,16 @@ class EventStreamTest {
     }
 
     @Test
-    void aLineThatIsNoEventEndsIt() throws Exception {
+    void invalidLineEndsWatch() throws Exception {
         server.then(exchange -> lines(exchange, "<html>session over</html>"));
         watch();
 
-        assertThat(heard.end().reason()).isEqualTo(KubeException.Reason.SERVER_ERROR);
-        assertThat(heard.end()).hasMessageContaining("the answer cannot be read");
+        assertThat(listener.end().reason()).isEqualTo(KubeException.Reason.SERVER_ERROR);
+        assertThat(listener.end()).hasMessageContaining("the answer cannot be read");
     }
 
     @Test
-    void aLineWithoutEndIsNotReadForEver() throws Exception {
+    void oversizedLineEndsWatch() throws Exception {
         server.then(exchange -> {
             exchange.sendResponseHeaders(200, 0);
             byte[] nonsense = new byte[1 << 20];
@@ -96,17 +96,17 @@ class EventStreamTest {
         });
         watch();
 
-        assertThat(heard.end().reason()).isEqualTo(KubeException.Reason.SERVER_ERROR);
-        assertThat(heard.end()).hasMessageContaining("a line without end");
+        assertThat(listener.end().reason()).isEqualTo(KubeException.Reason.SERVER_ERROR);
+        assertThat(listener.end()).hasMessageContaining("a line without end");
     }
 
     @Test
-    void theNextWatchAfterARefusedTokenComesWithTheNewOne() throws Exception {
+    void watchAfterRejectedTokenUsesNewToken() throws Exception {
         server.then(401, status(401, "Unauthorized", "Unauthorized"))
                 .then(exchange -> lines(exchange, "{\"type\":\"ADDED\",\"object\":" + configMap("one") + "}"));
         watch();
         token = "t-second";
-        assertThat(heard.end().reason()).isEqualTo(KubeException.Reason.FORBIDDEN);
+        assertThat(listener.end().reason()).isEqualTo(KubeException.Reason.FORBIDDEN);
 
         Heard second = new Heard();
         server.cluster().watch(Kind.CONFIG_MAP, "shop", Selector.EVERYTHING, "5", second);
@@ -119,7 +119,7 @@ class EventStreamTest {
     void aWatchThatWasClosedEndsItsConnection() throws Exception {
         CompletableFuture<Void> broken = new CompletableFuture<>();
         CompletableFuture<Void> opened = new CompletableFuture<>();
-        heard.onOpened = () -> opened.complete(null);
+        listener.onOpened = () -> opened.complete(null);
         server.then(exchange -> {
             exchange.sendResponseHeaders(200, 0);
             exchange.getResponseBody().flush();
@@ -137,14 +137,14 @@ class EventStreamTest {
         watch.close();
 
         broken.get(LastResort.MINUTES, TimeUnit.MINUTES);
-        assertThat(heard.end).isNotDone();
+        assertThat(listener.end).isNotDone();
     }
 
     @Test
-    void closingAWatchWhileItsEventsComeDisturbsNobody() throws Exception {
-        Queue<Throwable> died = new ConcurrentLinkedQueue<>();
+    void closingWatchDuringEventsCausesNoUncaughtException() throws Exception {
+        Queue<Throwable> uncaught = new ConcurrentLinkedQueue<>();
         Thread.UncaughtExceptionHandler before = Thread.getDefaultUncaughtExceptionHandler();
-        Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> died.add(failure));
+        Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> uncaught.add(failure));
         try {
             String event = "{\"type\":\"ADDED\",\"object\":" + configMap("one") + "}\n";
             for (int i = 0; i < 40; i++) {
@@ -163,21 +163,21 @@ class EventStreamTest {
                     }
                 });
                 Heard each = new Heard();
-                CompletableFuture<Void> told = new CompletableFuture<>();
-                each.onEvent = () -> told.complete(null);
+                CompletableFuture<Void> eventReceived = new CompletableFuture<>();
+                each.onEvent = () -> eventReceived.complete(null);
                 Watch watch = server.cluster().watch(Kind.CONFIG_MAP, "shop", Selector.EVERYTHING, "5", each);
-                told.get(LastResort.MINUTES, TimeUnit.MINUTES);
+                eventReceived.get(LastResort.MINUTES, TimeUnit.MINUTES);
                 watch.close();
                 ended.get(LastResort.MINUTES, TimeUnit.MINUTES);
             }
         } finally {
             Thread.setDefaultUncaughtExceptionHandler(before);
         }
-        assertThat(died).isEmpty();
+        assertThat(uncaught).isEmpty();
     }
 
     private Watch watch() {
-        return server.cluster().watch(Kind.CONFIG_MAP, "shop", Selector.of(Map.of("app", "cart")), "5", heard);
+        return server.cluster().watch(Kind.CONFIG_MAP, "shop", Selector.of(Map.of("app", "cart")), "5", listener);
     }
 
     private static void lines(HttpExchange exchange, String line) throws IOException {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** Tests that the error for an expired certificate states whether it is the client's or the server's. */
 class ExpiredCertificateTest {
     @Test
-    void ofTheServerAsJavaReportsIt() {
+    void detectsExpiredServerCertificate() {
         SSLHandshakeException failure = new SSLHandshakeException("PKIX path validation failed");
         failure.initCause(new CertPathValidatorException(
                 "validity check failed", new CertificateExpiredException("NotAfter: Tue Dec 01 00:00:00 UTC 2026")));
@@ -24,19 +24,20 @@ class ExpiredCertificateTest {
     }
 
     @Test
-    void ofOurs() {
-        assertThat(ExpiredCertificate.ours(made(2)).orElseThrow()).startsWith("our client certificate expired on 20");
-        assertThat(ExpiredCertificate.ours(made(20))).isEmpty();
-        assertThat(ExpiredCertificate.ours("no certificate")).isEmpty();
+    void detectsExpiredClientCertificate() {
+        assertThat(ExpiredCertificate.ofClient(certificate(2)).orElseThrow())
+                .startsWith("our client certificate expired on 20");
+        assertThat(ExpiredCertificate.ofClient(certificate(20))).isEmpty();
+        assertThat(ExpiredCertificate.ofClient("no certificate")).isEmpty();
     }
 
     /** Returns a PEM certificate that became valid nine days ago and lasts for the given number of days. */
-    private static String made(int days) {
-        Instant begins = Instant.now().minus(Duration.ofDays(9));
+    private static String certificate(int days) {
+        Instant notBefore = Instant.now().minus(Duration.ofDays(9));
         return OwnCertificates.named("ours")
                 .validityInterval(
-                        begins.toEpochMilli(),
-                        begins.plus(Duration.ofDays(days)).toEpochMilli())
+                        notBefore.toEpochMilli(),
+                        notBefore.plus(Duration.ofDays(days)).toEpochMilli())
                 .build()
                 .certificatePem();
     }

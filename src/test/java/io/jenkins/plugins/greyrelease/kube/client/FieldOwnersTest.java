@@ -20,22 +20,23 @@ class FieldOwnersTest {
             + "{'k:{\"name\":\"cart\"}':{'f:image':{}}}}}}}}";
 
     @Test
-    void theImageGoesBackToWhomTheContainerBelongsAndTheNumberOfPodsToNobody() throws IOException {
-        assertThat(FieldOwners.givenUp(object(HELM.replace("IMAGE", ""), OURS, CONTROLLER)))
+    void imageReturnsToContainerOwnerAndReplicasBecomeUnowned() throws IOException {
+        assertThat(FieldOwners.withoutOurFields(object(HELM.replace("IMAGE", ""), OURS, CONTROLLER)))
                 .contains(entries(HELM.replace("IMAGE", ",'f:image':{}"), CONTROLLER));
     }
 
     @Test
-    void whereTwoHaveTheContainerNobodyGetsTheImage() throws IOException {
+    void imageBecomesUnownedIfContainerHasTwoOwners() throws IOException {
         String one = HELM.replace("IMAGE", "");
         String other = one.replace("'helm'", "'sidecars'");
 
-        assertThat(FieldOwners.givenUp(object(one, other, OURS))).contains(entries(one, other));
+        assertThat(FieldOwners.withoutOurFields(object(one, other, OURS))).contains(entries(one, other));
     }
 
     @Test
-    void thereIsNothingToGiveUpWhereWeOwnNothing() throws IOException {
-        assertThat(FieldOwners.givenUp(object(HELM.replace("IMAGE", "")))).isEmpty();
+    void objectWithoutOurFieldsNeedsNoUpdate() throws IOException {
+        assertThat(FieldOwners.withoutOurFields(object(HELM.replace("IMAGE", ""))))
+                .isEmpty();
     }
 
     private static JsonNode object(String... entries) throws IOException {

@@ -18,7 +18,7 @@ class KubeconfigsTest {
     private Path dir;
 
     @Test
-    void thoseThatTheEnvironmentNamesCountElseTheOneInTheHomeFolder() {
+    void usesKubeconfigVariableOrFallsBackToHomeDirectory() {
         String two = dir.resolve("a") + File.pathSeparator + dir.resolve("b");
 
         assertThat(Kubeconfigs.of(Map.of("KUBECONFIG", two), dir).files())
@@ -57,7 +57,7 @@ class KubeconfigsTest {
     }
 
     @Test
-    void notesOfOtherProgramsAreNoMatterHere() throws IOException {
+    void extensionsAreIgnored() throws IOException {
         Path file = file("config", """
             clusters:
             - name: minikube
@@ -81,7 +81,7 @@ class KubeconfigsTest {
     }
 
     @Test
-    void entriesWithoutANameOrWithThatOfAnotherAreRefusedWithTheirPlace() throws IOException {
+    void unnamedAndDuplicateEntriesAreRejectedWithLineNumbers() throws IOException {
         Path file = file("config", """
             clusters:
             - cluster: {server: "https://gd9.example"}
@@ -100,7 +100,7 @@ class KubeconfigsTest {
     }
 
     @Test
-    void whatAnEntryLeavesOutIsSaid() throws IOException {
+    void missingClusterOrServerIsReported() throws IOException {
         Path file = file("config", """
             contexts: [{name: a}, {name: b, context: {cluster: c, user: u}}]
             clusters: [{name: c}]
@@ -113,7 +113,7 @@ class KubeconfigsTest {
     }
 
     @Test
-    void aContextThatIsNotThereIsNeverReplacedByAnother() throws IOException {
+    void missingContextHasNoFallback() throws IOException {
         Kubeconfigs one = new Kubeconfigs(List.of(write("config", "gd9-a", "token: one")));
 
         assertThatThrownBy(() -> one.login("gd9-b"))
@@ -124,7 +124,7 @@ class KubeconfigsTest {
     }
 
     @Test
-    void aLoginThatCannotBeUsedIsRefusedBeforeItIs() throws IOException {
+    void unusableCredentialsAreRejectedBeforeUse() throws IOException {
         Kubeconfigs one = new Kubeconfigs(List.of(write("config", "gd9-a", "exec: {command: aws}")));
 
         assertThatThrownBy(() -> one.login("gd9-a")).hasMessageContaining("signs in with a command (exec)");

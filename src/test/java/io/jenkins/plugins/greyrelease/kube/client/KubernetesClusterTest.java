@@ -51,7 +51,7 @@ class KubernetesClusterTest {
     }
 
     @Test
-    void aWriteSaysWhoItIsAndWhatItWants() {
+    void writesSendCredentialsFieldManagerAndOptions() {
         server.then(200, configMap("one")).then(200, configMap("one")).then(200, status(200, "", ""));
         ConfigMap map = new ConfigMapBuilder()
                 .withNewMetadata()
@@ -86,7 +86,7 @@ class KubernetesClusterTest {
     }
 
     @Test
-    void anUpdateSendsWhatDiffersUnderTheVersionThatWasSeen() {
+    void updateSendsDiffWithObservedResourceVersion() {
         server.then(200, configMap("one"));
 
         get(server.cluster().update(Kind.CONFIG_MAP, ONE, ONE_MORE, WriteOptions.FOR_REAL));
@@ -100,7 +100,7 @@ class KubernetesClusterTest {
     }
 
     @Test
-    void anAccountThatMayUpdateAndNotPatchSendsTheObjectWhole() {
+    void updateFallsBackToPutIfPatchIsForbidden() {
         server.then(403, status(403, "Forbidden", "User \"x\" cannot patch resource"))
                 .then(200, configMap("one"));
 
@@ -116,7 +116,7 @@ class KubernetesClusterTest {
 
     /** A 422 is a conflict only if the patch itself has a precondition. */
     @Test
-    void aRefusedUpdateIsNoConflictBecauseAValueIsCalledTest() {
+    void invalidUpdateWithValueNamedTestIsNotConflict() {
         server.then(422, status(422, "Invalid", "no"));
 
         CompletableFuture<ConfigMap> update =
@@ -126,14 +126,14 @@ class KubernetesClusterTest {
     }
 
     @Test
-    void whatComesHasNoManagedFields() {
+    void managedFieldsAreDroppedFromResponses() {
         server.then(200, configMap("one"));
 
         assertThat(get(one()).getMetadata().getManagedFields()).isEmpty();
     }
 
     @Test
-    void aRotatedTokenIsTakenUpWhenTheOldOneIsRefused() {
+    void rotatedTokenIsUsedAfter401() {
         server.then(200, configMap("one"))
                 .then(401, status(401, "Unauthorized", "Unauthorized"))
                 .then(200, configMap("one"));
@@ -147,20 +147,20 @@ class KubernetesClusterTest {
     }
 
     @Test
-    void aTokenThatStaysRefusedIsForbiddenAndIsNotTriedForEver() {
+    void unchangedRejectedTokenFailsAsForbiddenWithoutRetry() {
         server.then(401, status(401, "Unauthorized", "Unauthorized"));
 
-        KubeException refusal = refusal(one());
-        assertThat(refusal.reason()).isEqualTo(Reason.FORBIDDEN);
-        assertThat(refusal.status()).isEqualTo(401);
-        assertThat(refusal)
+        KubeException error = refusal(one());
+        assertThat(error.reason()).isEqualTo(Reason.FORBIDDEN);
+        assertThat(error.status()).isEqualTo(401);
+        assertThat(error)
                 .hasMessage("cluster gd9-a: get configmap/one in shop: 401 Unauthorized:"
                         + " the API server does not accept our credentials; get new ones");
         assertThat(server.requests).hasSize(1);
     }
 
     @Test
-    void aMissingLoginIsSaidAndAskedForAgainByTheNextCall() {
+    void missingCredentialsAreReportedAndRereadOnNextCall() {
         ScriptedServer other = new ScriptedServer(() -> {
             if (token.isEmpty()) {
                 throw new IllegalStateException("credentials 'gd9' are gone");
@@ -178,20 +178,20 @@ class KubernetesClusterTest {
     }
 
     @Test
-    void tooManyRequestsSayWhenToComeBackAndAreNotRepeatedHere() {
+    void tooManyRequestsReportsRetryAfterWithoutRetrying() {
         server.then(exchange -> {
             exchange.getResponseHeaders().set("Retry-After", "7");
             send(exchange, 429, "text/plain", "slow down");
         });
 
-        KubeException refusal = refusal(one());
-        assertThat(refusal.reason()).isEqualTo(Reason.TOO_MANY_REQUESTS);
-        assertThat(refusal.retryAfter()).contains(Duration.ofSeconds(7));
+        KubeException error = refusal(one());
+        assertThat(error.reason()).isEqualTo(Reason.TOO_MANY_REQUESTS);
+        assertThat(error.retryAfter()).contains(Duration.ofSeconds(7));
         assertThat(server.requests).hasSize(1);
     }
 
     @Test
-    void anEvictionThatIsRefusedSaysWhichBudgetForbidsIt() {
+    void rejectedEvictionNamesDisruptionBudget() {
         server.then(429, """
             {"kind": "Status", "code": 429, "reason": "TooManyRequests",
              "message": "Cannot evict pod as it would violate the pod's disruption budget.",
@@ -207,17 +207,17 @@ class KubernetesClusterTest {
     }
 
     @Test
-    void aServerErrorIsNotRepeatedHere() {
+    void serverErrorIsNotRetried() {
         server.then(500, status(500, "InternalError", "etcd has no leader"));
 
-        KubeException refusal = refusal(one());
-        assertThat(refusal.reason()).isEqualTo(Reason.SERVER_ERROR);
-        assertThat(refusal.answer()).isEqualTo("etcd has no leader");
+        KubeException error = refusal(one());
+        assertThat(error.reason()).isEqualTo(Reason.SERVER_ERROR);
+        assertThat(error.answer()).isEqualTo("etcd has no leader");
         assertThat(server.requests).hasSize(1);
     }
 
     @Test
-    void thePageOfAProxyIsNoAnswerOfAnApiServer() {
+    void proxyHtmlPageIsServerError() {
         server.then(exchange -> send(exchange, 200, "text/html", "<html>sign in here</html>"))
                 .then(exchange -> send(exchange, 502, "text/html", "<html>bad gateway</html>"));
 
@@ -230,7 +230,7 @@ class KubernetesClusterTest {
     }
 
     @Test
-    void aProxyThatFindsNothingDoesNotSayThatAnObjectIsGone() {
+    void proxy404IsNotTreatedAsMissingObject() {
         server.then(exchange -> send(exchange, 404, "text/plain", "404 page not found"))
                 .then(404, status(404, "NotFound", "configmaps one not found"))
                 .then(exchange -> send(exchange, 404, "text/plain", "404 page not found"));
@@ -255,12 +255,12 @@ class KubernetesClusterTest {
 
             server.then(200, configMap("one"));
             get(one());
-            assertThat(log.heard()).contains("cluster gd9-a answers again");
+            assertThat(log.output()).contains("cluster gd9-a answers again");
         }
     }
 
     @Test
-    void nobodyListensThere() {
+    void refusedConnectionIsUnreachableAndTransient() {
         ScriptedServer gone = new ScriptedServer(() -> token);
         gone.close();
         try (var scheduler = new LiveScheduler(1, server.errors::add);
@@ -268,19 +268,19 @@ class KubernetesClusterTest {
                         FleetSpec.simulated(List.of("gd9-a")),
                         c -> new ClusterLogin.Token(gone.url(), Optional.empty(), token),
                         scheduler)) {
-            KubeException refusal =
+            KubeException error =
                     refusal(fleet.fleet().members().get(0).cluster().get(Kind.CONFIG_MAP, "shop", "one"));
-            assertThat(refusal.reason()).isEqualTo(Reason.UNREACHABLE);
-            assertThat(refusal.passing()).isTrue();
+            assertThat(error.reason()).isEqualTo(Reason.UNREACHABLE);
+            assertThat(error.passing()).isTrue();
         }
     }
 
     @Test
-    void aCallerIsNotHeldUpByAServerThatTakesItsTime() throws Exception {
-        CountDownLatch asked = new CountDownLatch(1);
+    void slowServerDoesNotBlockCaller() throws Exception {
+        CountDownLatch requestReceived = new CountDownLatch(1);
         CountDownLatch go = new CountDownLatch(1);
         server.then(exchange -> {
-            asked.countDown();
+            requestReceived.countDown();
             try {
                 go.await(LastResort.MINUTES, TimeUnit.MINUTES);
             } catch (InterruptedException e) {
@@ -290,18 +290,18 @@ class KubernetesClusterTest {
         });
 
         CompletableFuture<ConfigMap> call = one();
-        assertThat(asked.await(LastResort.MINUTES, TimeUnit.MINUTES)).isTrue();
+        assertThat(requestReceived.await(LastResort.MINUTES, TimeUnit.MINUTES)).isTrue();
         assertThat(call).isNotDone();
         go.countDown();
         assertThat(get(call)).isNotNull();
     }
 
     @Test
-    void closingEndsItsThreadsAndFailsWhatIsUnderWay() throws Exception {
-        CountDownLatch asked = new CountDownLatch(1);
-        server.then(exchange -> asked.countDown());
+    void closeStopsThreadsAndFailsCallsInProgress() throws Exception {
+        CountDownLatch requestReceived = new CountDownLatch(1);
+        server.then(exchange -> requestReceived.countDown());
         CompletableFuture<ConfigMap> call = one();
-        assertThat(asked.await(LastResort.MINUTES, TimeUnit.MINUTES)).isTrue();
+        assertThat(requestReceived.await(LastResort.MINUTES, TimeUnit.MINUTES)).isTrue();
         // OkHttp names a thread after the server while it reads from that server
         var threads = Thread.getAllStackTraces().keySet().stream()
                 .filter(thread -> thread.getName().contains(server.url()))

@@ -23,7 +23,7 @@ class LazyFieldsTest {
                       "volumes": [{"name": "v", "secret": {"secretName": "s"}}, null]}}""";
 
     @Test
-    void readsWhatJacksonReadsByItself() throws IOException {
+    void resultEqualsDefaultJacksonResult() throws IOException {
         Pod pod = lazy().readValue(POD, Pod.class);
         assertThat(pod).isEqualTo(new ObjectMapper().readValue(POD, Pod.class));
         assertThat(pod.getSpec().getVolumes().get(0).getSecret().getSecretName())
@@ -33,7 +33,7 @@ class LazyFieldsTest {
     }
 
     @Test
-    void looksOnlyAtClassesOfFieldsThatAreThere() throws IOException {
+    void introspectsOnlyClassesOfPresentFields() throws IOException {
         Set<String> seen = new HashSet<>();
         ObjectMapper mapper = lazy();
         mapper.registerModule(new SimpleModule("seen").setDeserializerModifier(new BeanDeserializerModifier() {

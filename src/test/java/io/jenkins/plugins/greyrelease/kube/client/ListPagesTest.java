@@ -42,7 +42,7 @@ class ListPagesTest {
     }
 
     @Test
-    void aLongListComesPageByPageAndIsOneListing() {
+    void pagesAreCombinedIntoOneListing() {
         server.then(200, page("a=/+", "one", "two"))
                 .then(200, page("b", "three"))
                 .then(200, page("", "four"));
@@ -60,7 +60,7 @@ class ListPagesTest {
     }
 
     @Test
-    void aMomentThatIsForgottenBeforeTheLastPageIsListedAnewAndAtOnce() {
+    void expiredContinueTokenRelistsWithoutPaging() {
         server.then(200, page("a", "one"))
                 .then(410, status(410, "Expired", "The provided continue parameter is too old"))
                 .then(200, page("", "one", "two"));
@@ -78,7 +78,7 @@ class ListPagesTest {
     }
 
     @Test
-    void aFirstPageThatIsRefusedAsExpiredIsNotAskedForAgainHere() {
+    void expiredFirstPageIsNotRetried() {
         server.then(410, status(410, "Expired", "too old"));
 
         assertThat(refusal(list()).reason()).isEqualTo(Reason.EXPIRED);

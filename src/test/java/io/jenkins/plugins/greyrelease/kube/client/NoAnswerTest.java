@@ -27,11 +27,11 @@ import org.junit.jupiter.api.Test;
 class NoAnswerTest {
     private static final Duration SHORT = Duration.ofMillis(300);
 
-    private final Queue<HttpExchange> taken = new ConcurrentLinkedQueue<>();
+    private final Queue<HttpExchange> pending = new ConcurrentLinkedQueue<>();
     private ScriptedServer server = server(SHORT);
 
-    private static ScriptedServer server(Duration patience) {
-        return new ScriptedServer(() -> "token", new ApiTimeouts(patience, patience));
+    private static ScriptedServer server(Duration timeout) {
+        return new ScriptedServer(() -> "token", new ApiTimeouts(timeout, timeout));
     }
 
     @AfterEach
@@ -44,37 +44,37 @@ class NoAnswerTest {
      * machine.
      */
     @Test
-    void aWriteWithoutAnswerMayHaveBeenDoneAndIsSentOnce() {
-        for (Duration longer = SHORT.multipliedBy(4); !takesAWriteAndSaysNothing(); longer = longer.multipliedBy(4)) {
+    void unansweredWriteTimesOutAndIsSentOnce() {
+        for (Duration longer = SHORT.multipliedBy(4); !writeArrivesAndTimesOut(); longer = longer.multipliedBy(4)) {
             server.close();
             server = server(longer);
         }
     }
 
-    private boolean takesAWriteAndSaysNothing() {
-        server.then(taken::add).then(taken::add);
-        KubeException refusal = refusal(
+    private boolean writeArrivesAndTimesOut() {
+        server.then(pending::add).then(pending::add);
+        KubeException error = refusal(
                 server.cluster().patch(Kind.CONFIG_MAP, "shop", "one", Patch.merge("{}"), WriteOptions.FOR_REAL));
         if (server.requests.isEmpty()) {
             return false;
         }
-        assertThat(refusal.reason()).isEqualTo(Reason.TIMEOUT);
-        assertThat(refusal).hasMessage("cluster gd9-a: patch configmap/one in shop: no answer in time");
+        assertThat(error.reason()).isEqualTo(Reason.TIMEOUT);
+        assertThat(error).hasMessage("cluster gd9-a: patch configmap/one in shop: no answer in time");
         assertThat(server.requests).hasSize(1);
         return true;
     }
 
     @Test
-    void aWriteIsWaitedForLongerThanAReading() {
+    void writeTimeoutIsLongerThanReadTimeout() {
         try (ScriptedServer slow =
                 new ScriptedServer(() -> "token", new ApiTimeouts(SHORT, Duration.ofMinutes(LastResort.MINUTES)))) {
-            slow.then(taken::add).then(taken::add);
+            slow.then(pending::add).then(pending::add);
             CompletableFuture<ConfigMap> write =
                     slow.cluster().patch(Kind.CONFIG_MAP, "shop", "one", Patch.merge("{}"), WriteOptions.FOR_REAL);
-            while (taken.isEmpty()) {
+            while (pending.isEmpty()) {
                 Thread.onSpinWait();
             }
-            HttpExchange held = taken.remove();
+            HttpExchange held = pending.remove();
             assertThat(refusal(slow.cluster().get(Kind.CONFIG_MAP, "shop", "one"))
                             .reason())
                     .isEqualTo(Reason.TIMEOUT);
@@ -87,8 +87,8 @@ class NoAnswerTest {
     }
 
     @Test
-    void aWatchThatIsNotTakenInTimeIsUnreachable() throws Exception {
-        server.then(taken::add);
+    void watchNotAcceptedInTimeIsUnreachable() throws Exception {
+        server.then(pending::add);
         CompletableFuture<KubeException> end = new CompletableFuture<>();
         server.cluster().watch(Kind.CONFIG_MAP, "shop", Selector.EVERYTHING, "5", new WatchListener<ConfigMap>() {
             @Override

@@ -55,7 +55,7 @@ class NoRetryWritesTest {
     }
 
     @Test
-    void whatOnlyReadsIsAskedAgain() {
+    void readIsRetried() {
         get(afterAnAnswerOnTheSameConnection(() -> server.cluster().get(Kind.CONFIG_MAP, "shop", "one")));
 
         assertThat(server.requests).hasSize(3);

@@ -14,22 +14,22 @@ class ObjectCodecTest {
 
     /** fabric8's own deserializer reads 504 (mode 0770) as 4, and misreads 40 of the 512 modes. */
     @Test
-    void everyFileModeIsReadAndWrittenAsItCame() throws IOException {
+    void everyFileModeRoundTrips() throws IOException {
         for (int mode : IntStream.rangeClosed(0, 0777).toArray()) {
             String text =
                     "{'apiVersion':'apps/v1','kind':'Deployment','metadata':{'name':'web'},'spec':{'template':{'spec':{"
                             + "'volumes':[{'name':'key','secret':{'secretName':'key','defaultMode':MODE,"
                             + "'items':[{'key':'a','path':'a','mode':MODE}]}}]}}}}";
-            JsonNode came = json(text.replace("MODE", "" + mode));
+            JsonNode received = json(text.replace("MODE", "" + mode));
 
-            Deployment read = ObjectCodec.read(Kind.DEPLOYMENT, came.deepCopy());
+            Deployment read = ObjectCodec.read(Kind.DEPLOYMENT, received.deepCopy());
 
-            assertThat(ObjectCodec.tree(read)).isEqualTo(came);
+            assertThat(ObjectCodec.tree(read)).isEqualTo(received);
         }
     }
 
     @Test
-    void aDifferenceLeavesOutWhatIsTheSame() throws IOException {
+    void diffOmitsUnchangedFields() throws IOException {
         JsonNode seen = json(
                 "{'metadata':{'resourceVersion':'7','labels':{'a/b':'1','c~d':'2'}},'spec':{'n':[{'x':1},{'x':2}]}}");
         JsonNode wanted = json(
@@ -44,7 +44,7 @@ class ObjectCodecTest {
     }
 
     @Test
-    void aListOfAnotherLengthIsSentWhole() throws IOException {
+    void listWithDifferentLengthIsReplacedWhole() throws IOException {
         assertThat(json(JsonDifference.patch(json("{'a':[1,2]}"), json("{'a':[2]}"))))
                 .isEqualTo(json("[{'op':'replace','path':'/a','value':[2]}]"));
     }

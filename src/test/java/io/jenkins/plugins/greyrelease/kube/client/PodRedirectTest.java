@@ -27,7 +27,7 @@ class PodRedirectTest {
     }
 
     @Test
-    void aRedirectIsTheAnswerAndIsNotFollowed() {
+    void redirectIsReturnedAndNotFollowed() {
         List<String> headers = new ArrayList<>();
         server.then(exchange -> {
             headers.add(exchange.getRequestHeaders().getFirst("Host"));
@@ -43,7 +43,7 @@ class PodRedirectTest {
     }
 
     @Test
-    void anotherAnswerIsAFailure() {
+    void nonRedirectResponseFails() {
         server.then(200, "{}");
         assertThat(refusal(server.cluster().redirect(PROBE))).hasMessageContaining("pod/gateway-1");
     }

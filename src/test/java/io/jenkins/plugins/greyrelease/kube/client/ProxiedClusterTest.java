@@ -33,7 +33,7 @@ class ProxiedClusterTest {
     }
 
     @Test
-    void readsAndWritesGoThroughIt() throws Exception {
+    void readsAndWritesUseProxy() throws Exception {
         Queue<Throwable> errors = new ConcurrentLinkedQueue<>();
         try (LoopbackSite site = LoopbackSite.secure(this::answer);
                 PasswordProxy proxy = new PasswordProxy();

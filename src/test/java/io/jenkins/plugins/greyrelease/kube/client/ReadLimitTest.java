@@ -16,74 +16,74 @@ class ReadLimitTest {
     private final List<Integer> sent = new ArrayList<>();
 
     @Test
-    void aServerWithoutFairnessGetsFewReadsAtOnceAndTheRestInOrder() {
+    void serverWithoutFairnessGetsLowLimitAndReadsQueueInOrder() {
         submit(0, 30);
-        assertThat(sent).hasSize(ReadLimit.UNSHARED);
+        assertThat(sent).hasSize(ReadLimit.MAX_WITHOUT_FAIRNESS);
         end(5, false);
-        assertThat(sent).hasSize(ReadLimit.UNSHARED + 5);
+        assertThat(sent).hasSize(ReadLimit.MAX_WITHOUT_FAIRNESS + 5);
         end(25, false);
         assertThat(sent).isEqualTo(IntStream.range(0, 30).boxed().toList());
     }
 
     @Test
-    void aServerThatSharesItsTimeGetsManyFromItsFirstAnswerOn() {
+    void serverWithFairnessGetsHighLimitAfterFirstResponse() {
         submit(0, 300);
         end(1, true);
-        assertThat(sent).hasSize(ReadLimit.SHARED + 1);
+        assertThat(sent).hasSize(ReadLimit.MAX_WITH_FAIRNESS + 1);
     }
 
     @Test
-    void aRefusalHoldsAllReadsForAsLongAsTheServerAsksAndHalvesTheirNumber() {
+    void throttlingPausesReadsForRetryAfterAndHalvesLimit() {
         submit(0, 1);
         end(1, true);
         sent.clear();
-        submit(0, ReadLimit.SHARED);
+        submit(0, ReadLimit.MAX_WITH_FAIRNESS);
         for (int i = 0; i < 20; i++) { // these requests were sent together, so the limit is halved only once
-            limit.refused(Optional.of(Duration.ofSeconds(3)));
+            limit.onThrottled(Optional.of(Duration.ofSeconds(3)));
         }
-        IntStream.range(0, ReadLimit.SHARED).forEach(each -> limit.ended());
+        IntStream.range(0, ReadLimit.MAX_WITH_FAIRNESS).forEach(each -> limit.ended());
         sent.clear();
 
-        submit(0, ReadLimit.SHARED);
+        submit(0, ReadLimit.MAX_WITH_FAIRNESS);
         time.advance(Duration.ofMillis(2999));
         assertThat(sent).isEmpty();
         time.advance(Duration.ofMillis(1));
-        assertThat(sent).hasSize(ReadLimit.SHARED / 2);
+        assertThat(sent).hasSize(ReadLimit.MAX_WITH_FAIRNESS / 2);
 
-        end(ReadLimit.SHARED / 2, true);
+        end(ReadLimit.MAX_WITH_FAIRNESS / 2, true);
         sent.clear();
-        submit(0, ReadLimit.SHARED);
-        assertThat(sent).as("each answer allows a little more").hasSizeLessThan(ReadLimit.SHARED / 2 + 2);
+        submit(0, ReadLimit.MAX_WITH_FAIRNESS);
+        assertThat(sent).as("each answer allows a little more").hasSizeLessThan(ReadLimit.MAX_WITH_FAIRNESS / 2 + 2);
     }
 
     @Test
-    void aProxyThatAsksForMinutesHoldsOthersForSeconds() {
-        limit.refused(Optional.of(Duration.ofMinutes(5)));
+    void longRetryAfterPausesOtherReadsOnlyBriefly() {
+        limit.onThrottled(Optional.of(Duration.ofMinutes(5)));
         submit(0, 1);
         time.advance(Duration.ofSeconds(10));
         assertThat(sent).hasSize(1);
     }
 
     @Test
-    void readsThatFailAtOnceDoNotPileUp() {
+    void immediatelyFailingReadsDoNotOverflowStack() {
         int many = 100_000;
-        submit(0, ReadLimit.UNSHARED);
+        submit(0, ReadLimit.MAX_WITHOUT_FAIRNESS);
         IntStream.range(0, many)
                 .forEach(each -> limit.submit(() -> {
                     sent.add(each);
                     limit.ended();
                 }));
         limit.ended();
-        assertThat(sent).hasSize(ReadLimit.UNSHARED + many);
+        assertThat(sent).hasSize(ReadLimit.MAX_WITHOUT_FAIRNESS + many);
     }
 
     private void submit(int first, int count) {
         IntStream.range(first, first + count).forEach(each -> limit.submit(() -> sent.add(each)));
     }
 
-    private void end(int count, boolean shares) {
+    private void end(int count, boolean hasFairness) {
         for (int i = 0; i < count; i++) {
-            limit.answered(shares);
+            limit.onResponse(hasFairness);
             limit.ended();
         }
     }

@@ -53,7 +53,7 @@ class RealClientTest {
     }
 
     @Test
-    void itSpeaksHttp2SoThatAllWatchesShareAConnection() throws Exception {
+    void watchesShareHttp2Connection() throws Exception {
         Cluster cluster = real.cluster(name);
         String namespace = real.namespace("http2", List.of(name));
         List<Watch> watches = new ArrayList<>();
@@ -68,11 +68,11 @@ class RealClientTest {
     }
 
     @Test
-    void watchesThatWereClosedLeaveRoomOnTheirConnection() throws Exception {
+    void closedWatchesFreeTheirStreams() throws Exception {
         Cluster cluster = real.cluster(name);
         String namespace = real.namespace("closed", List.of(name));
         int before = connections();
-        for (int i = 0; i < 10 * ApiClients.MOST_CALLS; i++) {
+        for (int i = 0; i < 10 * ApiClients.MAX_CALLS; i++) {
             CountDownLatch opened = new CountDownLatch(1);
             Watch watch = cluster.watch(Kind.CONFIG_MAP, namespace, Selector.EVERYTHING, "0", new Opened(opened));
             assertThat(opened.await(LastResort.MINUTES, TimeUnit.MINUTES)).isTrue();
@@ -88,9 +88,9 @@ class RealClientTest {
         int count = 0;
         for (String table : List.of("/proc/self/net/tcp", "/proc/self/net/tcp6")) {
             for (String line : Files.readAllLines(Path.of(table))) {
-                String[] words = line.trim().split("\\s+");
+                String[] columns = line.trim().split("\\s+");
                 // 01 means established; other processes' connections are included, so the count may vary slightly
-                if (words.length > 3 && words[2].endsWith(suffix) && words[3].equals("01")) {
+                if (columns.length > 3 && columns[2].endsWith(suffix) && columns[3].equals("01")) {
                     count++;
                 }
             }
@@ -99,7 +99,7 @@ class RealClientTest {
     }
 
     @Test
-    void aClientCertificateSaysWhoWeAre() {
+    void clientCertificateAuthenticatesUser() {
         assumeThat(real.testbed()).as("only a testbed has a user for this").isPresent();
         ClusterCheck token =
                 answer(ClusterCheck.of(real.client("-grey"), name, List.of(), List.of(Role.STATUS), real.scheduler()));
@@ -110,11 +110,11 @@ class RealClientTest {
         assertThat(certificate.user()).contains("grey");
         assertThat(certificate.server().ahead())
                 .hasValueSatisfying(ahead -> assertThat(ahead).isZero());
-        assertThat(certificate.good()).as("without a binding").isFalse();
+        assertThat(certificate.isOk()).as("without a binding").isFalse();
     }
 
     @Test
-    void aServerThatNobodyVouchesForIsNotTalkedTo() {
+    void untrustedServerIsRejected() {
         ApiEndpoint right = endpoint(name);
         ClusterLogin stranger = new ClusterLogin.Token(right.connection().server(), Optional.empty(), "none");
         try (KubernetesFleet client =
@@ -126,7 +126,7 @@ class RealClientTest {
     }
 
     @Test
-    void aLongListComesWhole() {
+    void longListIsReadCompletely() {
         Cluster cluster = real.cluster(name);
         String namespace = real.namespace("pages", List.of(name));
         List<CompletableFuture<ConfigMap>> made = new ArrayList<>();
@@ -152,7 +152,7 @@ class RealClientTest {
     }
 
     @Test
-    void aServerThatStandsStillIsToldOfThoughItsConnectionsStayOpen() {
+    void frozenServerIsDetectedDespiteOpenConnections() {
         assumeThat(real.testbed()).as("only a testbed can be halted").isPresent();
         Testbed testbed = real.testbed().orElseThrow();
         try (Reflector<Node> nodes =

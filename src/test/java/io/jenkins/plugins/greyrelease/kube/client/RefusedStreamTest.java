@@ -45,7 +45,7 @@ class RefusedStreamTest {
     private static final int PROTOCOL_ERROR = 1;
     private static final int INTERNAL_ERROR = 2;
     /** The streams per connection that {@code k8s.io/apiserver/pkg/server/secure_serving.go} allows. */
-    private static final int SERVERS_STREAMS = 100;
+    private static final int SERVER_STREAM_LIMIT = 100;
 
     private final Queue<Throwable> errors = new ConcurrentLinkedQueue<>();
     private final LiveScheduler scheduler = new LiveScheduler(1, errors::add);
@@ -74,7 +74,7 @@ class RefusedStreamTest {
     }
 
     @Test
-    void aWriteOfWhichTheServerDidNothingIsSentAgain() {
+    void writeOnRefusedStreamIsRetried() {
         refuse(REFUSED_STREAM, 4);
         server.enqueue(new MockResponse().setBody(configMap("one")));
 
@@ -84,7 +84,7 @@ class RefusedStreamTest {
     }
 
     @Test
-    void aServerThatRefusesEveryStreamIsToldOf() {
+    void repeatedlyRefusedStreamFailsAsUnreachable() {
         refuse(REFUSED_STREAM, 7);
 
         assertThat(refusal(created()).reason()).isEqualTo(Reason.UNREACHABLE);
@@ -93,7 +93,7 @@ class RefusedStreamTest {
 
     @ParameterizedTest
     @ValueSource(ints = {PROTOCOL_ERROR, INTERNAL_ERROR})
-    void aWriteThatTheServerMayHaveDoneIsNotSentAgain(int code) {
+    void possiblyAppliedWriteIsNotRetried(int code) {
         refuse(code, 1);
 
         assertThat(refusal(created()).reason()).isEqualTo(Reason.UNREACHABLE);
@@ -122,22 +122,22 @@ class RefusedStreamTest {
         }
         calls.forEach(ScriptedServer::get);
 
-        assertThat(placesOnTheirConnections()).hasSize(111).allMatch(place -> place < SERVERS_STREAMS);
+        assertThat(sequenceNumbers()).hasSize(111).allMatch(place -> place < SERVER_STREAM_LIMIT);
     }
 
     @Test
-    void callsThatHaveEndedMakeRoomOnTheirConnection() throws Exception {
-        for (int i = 0; i < SERVERS_STREAMS; i++) {
+    void finishedCallsFreeTheirStreams() throws Exception {
+        for (int i = 0; i < SERVER_STREAM_LIMIT; i++) {
             get(createdAtOnce());
             server.enqueue(new MockResponse());
             get(watched());
         }
 
-        assertThat(placesOnTheirConnections()).endsWith(2 * SERVERS_STREAMS - 1);
+        assertThat(sequenceNumbers()).endsWith(2 * SERVER_STREAM_LIMIT - 1);
     }
 
     /** For each request so far, the number of earlier requests on the same connection. */
-    private List<Integer> placesOnTheirConnections() throws InterruptedException {
+    private List<Integer> sequenceNumbers() throws InterruptedException {
         List<Integer> places = new ArrayList<>();
         while (places.size() < server.getRequestCount()) {
             places.add(server.takeRequest().getSequenceNumber());

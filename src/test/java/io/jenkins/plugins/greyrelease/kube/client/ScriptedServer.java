@@ -37,7 +37,7 @@ final class ScriptedServer implements AutoCloseable {
 
     private static final Duration LONG = Duration.ofMinutes(LastResort.MINUTES);
 
-    final Queue<Answer> answers = new ConcurrentLinkedQueue<>();
+    final Queue<Answer> responses = new ConcurrentLinkedQueue<>();
     final Queue<Request> requests = new ConcurrentLinkedQueue<>();
     final Queue<Throwable> errors = new ConcurrentLinkedQueue<>();
     final LiveScheduler scheduler = new LiveScheduler(1, errors::add);
@@ -50,8 +50,8 @@ final class ScriptedServer implements AutoCloseable {
         this(token, new ApiTimeouts(LONG, LONG));
     }
 
-    /** @param patience the client's response timeouts */
-    ScriptedServer(Supplier<String> token, ApiTimeouts patience) {
+    /** @param timeouts the client's response timeouts */
+    ScriptedServer(Supplier<String> token, ApiTimeouts timeouts) {
         try {
             server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         } catch (IOException e) {
@@ -64,7 +64,7 @@ final class ScriptedServer implements AutoCloseable {
                 FleetSpec.simulated(List.of("gd9-a")),
                 cluster -> new ClusterLogin.Token(url(), Optional.empty(), token.get()),
                 scheduler,
-                patience);
+                timeouts);
     }
 
     String url() {
@@ -80,7 +80,7 @@ final class ScriptedServer implements AutoCloseable {
     }
 
     ScriptedServer then(Answer answer) {
-        answers.add(answer);
+        responses.add(answer);
         return this;
     }
 
@@ -148,7 +148,7 @@ final class ScriptedServer implements AutoCloseable {
                 headers.getFirst("User-Agent"),
                 headers.getFirst("Content-Type"),
                 body));
-        Answer answer = answers.poll();
+        Answer answer = responses.poll();
         if (answer == null) {
             exchange.close();
         } else {

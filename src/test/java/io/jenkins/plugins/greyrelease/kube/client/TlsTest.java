@@ -59,36 +59,36 @@ class TlsTest {
     }
 
     @Test
-    void aClientCertificateOpensAServerWhoseAuthorityIsGiven() throws Exception {
+    void clientCertificateAuthenticatesToTrustedServer() throws Exception {
         ClusterLogin login = new ClusterLogin.Certificate(
                 url(), Optional.of(server.certificatePem()), client.certificatePem(), key());
 
-        assertThat(ask(login).getMetadata().getName()).isEqualTo("one");
+        assertThat(readConfigMap(login).getMetadata().getName()).isEqualTo("one");
     }
 
     @Test
-    void aServerThatNobodyVouchesForIsNotTalkedTo() throws Exception {
+    void untrustedServerIsRejected() throws Exception {
         ClusterLogin login = new ClusterLogin.Certificate(url(), Optional.empty(), client.certificatePem(), key());
 
-        KubeException refusal = refused(login);
-        assertThat(refusal.reason()).isEqualTo(Reason.UNTRUSTED);
-        assertThat(refusal).hasMessageContaining("no secure connection").hasMessageContaining("CA certificate");
+        KubeException error = failureOf(login);
+        assertThat(error.reason()).isEqualTo(Reason.UNTRUSTED);
+        assertThat(error).hasMessageContaining("no secure connection").hasMessageContaining("CA certificate");
     }
 
     @Test
-    void aKeyThatIsNoneIsRefusedWithoutQuotingIt() throws Exception {
+    void invalidKeyIsRejectedWithoutQuotingIt() throws Exception {
         ClusterLogin login = new ClusterLogin.Certificate(
                 url(),
                 Optional.of(server.certificatePem()),
                 client.certificatePem(),
                 "-----BEGIN PRIVATE KEY-----\nAAAA\n-----END PRIVATE KEY-----\n");
 
-        KubeException refusal = refused(login);
-        assertThat(refusal.reason()).isEqualTo(Reason.FORBIDDEN);
-        assertThat(refusal).hasMessageContaining("the login cannot be used").hasMessageNotContaining("AAAA");
+        KubeException error = failureOf(login);
+        assertThat(error.reason()).isEqualTo(Reason.FORBIDDEN);
+        assertThat(error).hasMessageContaining("the login cannot be used").hasMessageNotContaining("AAAA");
     }
 
-    private ConfigMap ask(ClusterLogin login) {
+    private ConfigMap readConfigMap(ClusterLogin login) {
         try (LiveScheduler scheduler = new LiveScheduler(1, errors::add);
                 KubernetesFleet fleet =
                         new KubernetesFleet(FleetSpec.simulated(List.of("gd9-a")), cluster -> login, scheduler)) {
@@ -98,9 +98,9 @@ class TlsTest {
         }
     }
 
-    private KubeException refused(ClusterLogin login) {
+    private KubeException failureOf(ClusterLogin login) {
         try {
-            throw new AssertionError("it answered " + ask(login));
+            throw new AssertionError("it answered " + readConfigMap(login));
         } catch (KubeException e) {
             return e;
         }

@@ -1,10 +1,9 @@
 package io.jenkins.plugins.greyrelease.kube.client;
 
-import org.junit.jupiter.api.Test;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jenkins.plugins.greyrelease.kube.Kind;
+import org.junit.jupiter.api.Test;
 
 class UnreadableResponseTest {
 

@@ -25,29 +25,29 @@ import org.junit.jupiter.api.Test;
 interface BudgetContract extends Port {
 
     @Test
-    default void aBudgetThatLetsNoneGoSaysWhatItNeeds() {
+    default void budgetWithoutAllowedDisruptionsRejectsEvictionWithReason() {
         createReady(running("cart"));
         budget("cart", Selector.of(Map.of("app", "cart")), new IntOrString(0));
         untilCounted("cart", 3, 3, 0);
 
-        KubeException refusal = refusal(evictOne());
-        assertThat(refusal.reason()).isEqualTo(Reason.TOO_MANY_REQUESTS);
-        assertThat(refusal.answer())
+        KubeException error = failureOf(evictOne());
+        assertThat(error.reason()).isEqualTo(Reason.TOO_MANY_REQUESTS);
+        assertThat(error.answer())
                 .contains("Cannot evict pod as it would violate the pod's disruption budget.")
                 .contains("The disruption budget cart needs 3 healthy pods and has 3 currently");
         assertThat(condition("cart")).isEqualTo("False InsufficientPods");
     }
 
     @Test
-    default void twoBudgetsOnAPodAreAnErrorOfTheServer() {
+    default void evictingPodWithTwoBudgetsIsServerError() {
         createReady(running("cart"));
         budget("cart", Selector.of(Map.of("app", "cart")), new IntOrString("50%"));
         budget("also", Selector.of(Map.of("app", "cart")), new IntOrString("50%"));
 
-        KubeException refusal = refusal(evictOne());
-        assertThat(refusal.reason()).isEqualTo(Reason.SERVER_ERROR);
-        assertThat(refusal.status()).isEqualTo(500);
-        assertThat(refusal.answer()).contains("more than one PodDisruptionBudget");
+        KubeException error = failureOf(evictOne());
+        assertThat(error.reason()).isEqualTo(Reason.SERVER_ERROR);
+        assertThat(error.status()).isEqualTo(500);
+        assertThat(error.answer()).contains("more than one PodDisruptionBudget");
     }
 
     @Test
@@ -59,17 +59,17 @@ interface BudgetContract extends Port {
         untilCounted("all", 3, 1, 2);
         untilCounted("none", 0, 0, 0);
         assertThat(condition("all")).isEqualTo("True SufficientPods");
-        answer(evictOne());
+        await(evictOne());
     }
 
     @Test
-    default void aBudgetThatCannotBeIsRefusedAndADryRunStoresNothing() {
-        assertThat(refusal(create(of("cart", new LabelSelector(), new IntOrString("101%")), WriteOptions.FOR_REAL))
+    default void invalidBudgetIsRejectedAndDryRunStoresNothing() {
+        assertThat(failureOf(create(of("cart", new LabelSelector(), new IntOrString("101%")), WriteOptions.FOR_REAL))
                         .reason())
                 .isEqualTo(Reason.INVALID);
-        answer(create(of("cart", new LabelSelector(), new IntOrString("50%")), WriteOptions.DRY_RUN));
+        await(create(of("cart", new LabelSelector(), new IntOrString("50%")), WriteOptions.DRY_RUN));
 
-        assertThat(refusal(cluster().get(Kind.PDB, ns(), "cart")).reason()).isEqualTo(Reason.NOT_FOUND);
+        assertThat(failureOf(cluster().get(Kind.PDB, ns(), "cart")).reason()).isEqualTo(Reason.NOT_FOUND);
     }
 
     private PodDisruptionBudget of(String name, LabelSelector selector, IntOrString max) {
@@ -90,11 +90,11 @@ interface BudgetContract extends Port {
     }
 
     private void budget(String name, LabelSelector selector, IntOrString max) {
-        answer(create(of(name, selector, max), WriteOptions.FOR_REAL));
+        await(create(of(name, selector, max), WriteOptions.FOR_REAL));
     }
 
     private PodDisruptionBudgetStatus status(String name) {
-        return answer(cluster().get(Kind.PDB, ns(), name)).getStatus();
+        return await(cluster().get(Kind.PDB, ns(), name)).getStatus();
     }
 
     private String condition(String name) {
@@ -113,7 +113,7 @@ interface BudgetContract extends Port {
     }
 
     private CompletableFuture<Void> evictOne() {
-        Pod pod = answer(cluster().list(Kind.POD, ns(), Selector.of(Map.of("app", "cart"))))
+        Pod pod = await(cluster().list(Kind.POD, ns(), Selector.of(Map.of("app", "cart"))))
                 .items()
                 .get(0);
         return cluster().evict(ns(), pod.getMetadata().getName(), DeleteOptions.BACKGROUND);

@@ -24,30 +24,30 @@ import org.junit.jupiter.api.Test;
 interface DeletionContract extends Port {
 
     @Test
-    default void whatIsDeletedIsGone() {
+    default void deletedObjectIsNotFound() {
         create(map("one"));
-        answer(cluster().delete(Kind.CONFIG_MAP, ns(), "one", DeleteOptions.BACKGROUND));
+        await(cluster().delete(Kind.CONFIG_MAP, ns(), "one", DeleteOptions.BACKGROUND));
 
-        assertThat(refusal(cluster().get(Kind.CONFIG_MAP, ns(), "one")).reason())
+        assertThat(failureOf(cluster().get(Kind.CONFIG_MAP, ns(), "one")).reason())
                 .isEqualTo(Reason.NOT_FOUND);
-        assertThat(refusal(cluster().delete(Kind.CONFIG_MAP, ns(), "one", DeleteOptions.BACKGROUND))
+        assertThat(failureOf(cluster().delete(Kind.CONFIG_MAP, ns(), "one", DeleteOptions.BACKGROUND))
                         .reason())
                 .isEqualTo(Reason.NOT_FOUND);
     }
 
     @Test
-    default void onlyTheObjectAndTheStateThatWereMeantAreDeleted() {
+    default void deleteHonoursUidAndVersionPreconditions() {
         ConfigMap first = create(map("one"));
         DeleteOptions other = DeleteOptions.of(Propagation.BACKGROUND, "11111111-2222-3333-4444-555555555555");
         DeleteOptions mine =
                 DeleteOptions.of(Propagation.BACKGROUND, first.getMetadata().getUid());
-        answer(cluster()
+        await(cluster()
                 .update(Kind.CONFIG_MAP, first, first.edit().addToData("a", "1").build(), WriteOptions.FOR_REAL));
 
-        assertThat(refusal(cluster().delete(Kind.CONFIG_MAP, ns(), "one", other))
+        assertThat(failureOf(cluster().delete(Kind.CONFIG_MAP, ns(), "one", other))
                         .reason())
                 .isEqualTo(Reason.CONFLICT);
-        assertThat(refusal(cluster()
+        assertThat(failureOf(cluster()
                                 .delete(
                                         Kind.CONFIG_MAP,
                                         ns(),
@@ -55,17 +55,17 @@ interface DeletionContract extends Port {
                                         mine.at(first.getMetadata().getResourceVersion())))
                         .reason())
                 .isEqualTo(Reason.CONFLICT);
-        answer(cluster().delete(Kind.CONFIG_MAP, ns(), "one", mine));
-        assertThat(refusal(cluster().get(Kind.CONFIG_MAP, ns(), "one")).reason())
+        await(cluster().delete(Kind.CONFIG_MAP, ns(), "one", mine));
+        assertThat(failureOf(cluster().get(Kind.CONFIG_MAP, ns(), "one")).reason())
                 .isEqualTo(Reason.NOT_FOUND);
     }
 
     @Test
-    default void whatAnOrphanedDeploymentOwnedStaysWithoutOwner() {
+    default void orphanDeleteKeepsDependentsWithoutOwner() {
         Deployment created = create(running("cart"));
         until("its pods", () -> pods("cart").size() == 3);
         List<String> before = names(pods("cart"));
-        answer(cluster()
+        await(cluster()
                 .delete(
                         Kind.DEPLOYMENT,
                         ns(),
@@ -81,10 +81,10 @@ interface DeletionContract extends Port {
     }
 
     @Test
-    default void whatADeletedDeploymentOwnedFollowsIt() {
+    default void backgroundDeleteRemovesDependents() {
         create(running("cart"));
         until("its pods", () -> pods("cart").size() == 3);
-        answer(cluster().delete(Kind.DEPLOYMENT, ns(), "cart", DeleteOptions.BACKGROUND));
+        await(cluster().delete(Kind.DEPLOYMENT, ns(), "cart", DeleteOptions.BACKGROUND));
 
         until(
                 "all of it to go",
@@ -93,10 +93,10 @@ interface DeletionContract extends Port {
     }
 
     @Test
-    default void anEvictionThatTheBudgetForbidsIsToBeTriedLater() {
+    default void evictionForbiddenByBudgetReturnsTooManyRequests() {
         // use slow pods, so that the evicted pod is not replaced before the second eviction
         createReady(slow("cart"));
-        answer(cluster()
+        await(cluster()
                 .create(
                         Kind.PDB,
                         new PodDisruptionBudgetBuilder()
@@ -111,33 +111,32 @@ interface DeletionContract extends Port {
                                 .build(),
                         WriteOptions.FOR_REAL));
         until("the budget to be counted", () -> {
-            var status = answer(cluster().get(Kind.PDB, ns(), "cart")).getStatus();
+            var status = await(cluster().get(Kind.PDB, ns(), "cart")).getStatus();
             return status != null && Integer.valueOf(1).equals(status.getDisruptionsAllowed());
         });
         List<String> names = names(pods("cart"));
 
-        answer(cluster().evict(ns(), names.get(0), DeleteOptions.BACKGROUND));
-        assertThat(refusal(cluster().evict(ns(), names.get(1), DeleteOptions.BACKGROUND))
+        await(cluster().evict(ns(), names.get(0), DeleteOptions.BACKGROUND));
+        assertThat(failureOf(cluster().evict(ns(), names.get(1), DeleteOptions.BACKGROUND))
                         .reason())
                 .isEqualTo(Reason.TOO_MANY_REQUESTS);
-        assertThat(refusal(cluster().evict(ns(), "nobody", DeleteOptions.BACKGROUND))
+        assertThat(failureOf(cluster().evict(ns(), "nobody", DeleteOptions.BACKGROUND))
                         .reason())
                 .isEqualTo(Reason.NOT_FOUND);
     }
 
     private List<Pod> pods(String app) {
-        return answer(cluster().list(Kind.POD, ns(), Selector.of(Map.of("app", app))))
+        return await(cluster().list(Kind.POD, ns(), Selector.of(Map.of("app", app))))
                 .items();
     }
 
     private List<ReplicaSet> replicaSets(String app) {
-        return answer(cluster().list(Kind.REPLICA_SET, ns(), Selector.of(Map.of("app", app))))
+        return await(cluster().list(Kind.REPLICA_SET, ns(), Selector.of(Map.of("app", app))))
                 .items();
     }
 
     private List<Deployment> deployments() {
-        return answer(cluster().list(Kind.DEPLOYMENT, ns(), Selector.EVERYTHING))
-                .items();
+        return await(cluster().list(Kind.DEPLOYMENT, ns(), Selector.EVERYTHING)).items();
     }
 
     private static List<String> names(List<Pod> pods) {

@@ -45,7 +45,7 @@ public final class EveryField {
             "V1Probe",
             "V1PodResourceClaim");
     /** Fields that are set in addition to the one union field. */
-    private static final List<String> BESIDE = List.of(
+    private static final List<String> COMMON_FIELDS = List.of(
             "name",
             "path",
             "mode",
@@ -60,15 +60,15 @@ public final class EveryField {
      * Omitted fields: those for existing claims, those that the server writes, and the Windows options, which exclude
      * most others.
      */
-    private static final List<String> LEFT_OUT =
+    private static final List<String> OMITTED =
             List.of("dataSource", "dataSourceRef", "volumeName", "managedFields", "windowsOptions");
     /** 0770: a mode that fabric8's models misread. */
     private static final int MODE = 504;
 
-    private static final Pattern REFUSED = Pattern.compile(
+    private static final Pattern FIELD_ERROR = Pattern.compile(
             "(spec\\.[\\w.\\-/\\[\\]]+): (Invalid value|Unsupported value|Forbidden|Required value|Duplicate value|Not found|Too long|Too many)");
     private static final Pattern STEP = Pattern.compile("([^.\\[\\]]+)|\\[([^\\]]+)\\]");
-    private static final int ROUNDS = 400;
+    private static final int MAX_ATTEMPTS = 400;
 
     private final int turn;
     private int number;
@@ -84,7 +84,7 @@ public final class EveryField {
      */
     public static GenericKubernetesResource create(Cluster cluster, String namespace, String name, int turn) {
         Map<String, Object> spec = spec(name, turn);
-        for (int round = 0; round < ROUNDS; round++) {
+        for (int round = 0; round < MAX_ATTEMPTS; round++) {
             GenericKubernetesResource wanted = new GenericKubernetesResource();
             wanted.setApiVersion(DEPLOYMENT.apiVersion());
             wanted.setKind(DEPLOYMENT.kind());
@@ -96,12 +96,12 @@ public final class EveryField {
             try {
                 return Waiting.join(cluster.create(DEPLOYMENT, wanted, WriteOptions.FOR_REAL), "an answer");
             } catch (KubeException e) {
-                if (e.reason() != Reason.INVALID || !without(spec, e.answer())) {
+                if (e.reason() != Reason.INVALID || !removeRejectedField(spec, e.answer())) {
                     throw e;
                 }
             }
         }
-        throw new AssertionError("still refused after " + ROUNDS + " fields were left out");
+        throw new AssertionError("still refused after " + MAX_ATTEMPTS + " fields were left out");
     }
 
     /** Counts the leaf values in a tree. */
@@ -133,8 +133,8 @@ public final class EveryField {
      * Removes only the first rejected field, because it may have caused the other errors. Returns whether a field was
      * removed.
      */
-    private static boolean without(Map<String, Object> spec, String refusal) {
-        Matcher refused = REFUSED.matcher(refusal);
+    private static boolean removeRejectedField(Map<String, Object> spec, String errorMessage) {
+        Matcher refused = FIELD_ERROR.matcher(errorMessage);
         if (!refused.find()) {
             return false;
         }
@@ -150,20 +150,20 @@ public final class EveryField {
      * Removes the field at a path, or the closest match, because the API reports some fields under a sibling's path.
      */
     private static boolean remove(Object from, List<String> path) {
-        List<Object> way = new ArrayList<>(List.of(from));
+        List<Object> ancestors = new ArrayList<>(List.of(from));
         for (String step : path.subList(0, path.size() - 1)) {
-            Object inside = child(way.get(way.size() - 1), step);
+            Object inside = child(ancestors.get(ancestors.size() - 1), step);
             if (inside == null) {
                 break;
             }
-            way.add(inside);
+            ancestors.add(inside);
         }
         String last = path.get(path.size() - 1);
-        for (int i = way.size() - 1; i >= Math.max(0, way.size() - 2) && !last.equals("spec"); i--) {
-            if (child(way.get(i), last) != null) {
-                return way.get(i) instanceof Map<?, ?> map
+        for (int i = ancestors.size() - 1; i >= Math.max(0, ancestors.size() - 2) && !last.equals("spec"); i--) {
+            if (child(ancestors.get(i), last) != null) {
+                return ancestors.get(i) instanceof Map<?, ?> map
                         ? map.remove(last) != null
-                        : ((List<?>) way.get(i)).remove(Integer.parseInt(last)) != null;
+                        : ((List<?>) ancestors.get(i)).remove(Integer.parseInt(last)) != null;
             }
         }
         return path.size() > 1 && remove(from, path.subList(0, path.size() - 1));
@@ -199,7 +199,7 @@ public final class EveryField {
     private static List<Field> choice(Class<?> model) {
         return ONE_OF.contains(model.getSimpleName())
                 ? fields(model).stream()
-                        .filter(field -> !BESIDE.contains(field.getName()))
+                        .filter(field -> !COMMON_FIELDS.contains(field.getName()))
                         .toList()
                 : List.of();
     }
@@ -208,8 +208,8 @@ public final class EveryField {
     private Map<String, Object> object(Class<?> model, Field one) {
         Map<String, Object> object = new LinkedHashMap<>();
         for (Field field : fields(model)) {
-            if (!LEFT_OUT.contains(field.getName())
-                    && (one == null || field.equals(one) || BESIDE.contains(field.getName()))) {
+            if (!OMITTED.contains(field.getName())
+                    && (one == null || field.equals(one) || COMMON_FIELDS.contains(field.getName()))) {
                 object.put(field.getName(), value(model.getSimpleName(), field.getName(), field.getGenericType()));
             }
         }

@@ -22,12 +22,12 @@ import java.util.stream.Stream;
 /**
  * Grants the permissions of a ClusterRole in {@code examples/rbac} and records their use. A simulated cluster passed to
  * {@link #in} allows only those permissions. A test performs everything that the role is for, and its success shows
- * that no permission is missing. It then calls {@link #assertAllOfItIsNeeded} to show that none is superfluous.
+ * that no permission is missing. It then calls {@link #assertAllPermissionsUsed} to show that none is superfluous.
  *
  * <p>This does not prove that the test made every call that the product code can make.
  */
 public final class Granted {
-    private static final Path FOLDER = Path.of("examples/rbac");
+    private static final Path DIRECTORY = Path.of("examples/rbac");
     private static final KubernetesSerialization YAML = new KubernetesSerialization();
 
     /** Permissions that no test uses, each with the reason why it is granted anyway. */
@@ -55,7 +55,7 @@ public final class Granted {
     public static ClusterRole role(String file) {
         try {
             // any further documents only bind the role
-            String[] documents = Files.readString(FOLDER.resolve(file)).split("\n---\n");
+            String[] documents = Files.readString(DIRECTORY.resolve(file)).split("\n---\n");
             return YAML.unmarshal(documents[0], ClusterRole.class);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -82,16 +82,16 @@ public final class Granted {
      */
     public Granted in(ApiServer server, String namespace) {
         server.rbac().grant(SimulatedClusterPort.WHO, namespace, rules);
-        server.rbac().listen(asked -> {
-            if (asked.user().equals(SimulatedClusterPort.WHO)) {
-                used.add(asked.verb() + " " + asked.resource() + "." + asked.group());
+        server.rbac().listen(request -> {
+            if (request.user().equals(SimulatedClusterPort.WHO)) {
+                used.add(request.verb() + " " + request.resource() + "." + request.group());
             }
         });
         return this;
     }
 
     /** Asserts that every granted permission was used and no other was requested. */
-    public void assertAllOfItIsNeeded() {
+    public void assertAllPermissionsUsed() {
         SortedSet<String> needed = new TreeSet<>(used);
         needed.addAll(NOT_SEEN.keySet());
         needed.removeAll(OPTIONAL);

@@ -1,7 +1,5 @@
 package io.jenkins.plugins.greyrelease.kube.contract;
 
-import io.jenkins.plugins.greyrelease.runtime.LiveScheduler;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -13,6 +11,7 @@ import io.jenkins.plugins.greyrelease.kube.KubeException.Reason;
 import io.jenkins.plugins.greyrelease.kube.WriteOptions;
 import io.jenkins.plugins.greyrelease.kube.fleet.ClusterSpec;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
+import io.jenkins.plugins.greyrelease.runtime.LiveScheduler;
 import io.jenkins.plugins.greyrelease.step.FakeHost;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import io.jenkins.plugins.greyrelease.step.StepOutcome.Status;
@@ -57,7 +56,7 @@ interface HpaPolicyContract extends Port {
         try (LiveScheduler scheduler = new LiveScheduler(1, failure -> {
             throw new AssertionError(failure);
         })) {
-            return answer(HpaPolicyArgs.from(arguments)
+            return await(HpaPolicyArgs.from(arguments)
                     .run(new FakeHost(null, scheduler), List.of(member), TaskRunner.Rules.NONE)
                     .start());
         }
@@ -71,17 +70,17 @@ interface HpaPolicyContract extends Port {
     }
 
     private HorizontalPodAutoscaler hpa() {
-        return answer(cluster().get(Kind.HPA, ns(), "web"));
+        return await(cluster().get(Kind.HPA, ns(), "web"));
     }
 
     @Test
-    default void anAutoscalerIsWrittenOnceAndNothingLooksLikeAChangeAfterwards() {
+    default void reapplyingSamePolicyReportsNoChanges() {
         create(deployment("web"));
         Map<String, Object> dry = arguments();
         dry.put("dryRun", true);
 
         assertThat(only(policy(dry)).get("action")).isEqualTo("created");
-        assertThat(refusal(cluster().get(Kind.HPA, ns(), "web")).reason()).isEqualTo(Reason.NOT_FOUND);
+        assertThat(failureOf(cluster().get(Kind.HPA, ns(), "web")).reason()).isEqualTo(Reason.NOT_FOUND);
         Map<?, ?> first = only(policy(arguments()));
         assertThat(first.get("action")).isEqualTo("created");
         Quantity tolerance = hpa().getSpec().getBehavior().getScaleUp().getTolerance();
@@ -97,7 +96,7 @@ interface HpaPolicyContract extends Port {
     }
 
     @Test
-    default void aMetricThatNoPathCanNameIsInvalid() {
+    default void metricNameWithSlashIsInvalid() {
         HorizontalPodAutoscaler wrong = HpaPolicyArgs.from(arguments())
                 .policy()
                 .wanted(Optional.empty())
@@ -111,7 +110,7 @@ interface HpaPolicyContract extends Port {
                 .endSpec()
                 .build();
 
-        KubeException refusal = refusal(cluster().create(Kind.HPA, wrong, WriteOptions.DRY_RUN));
+        KubeException refusal = failureOf(cluster().create(Kind.HPA, wrong, WriteOptions.DRY_RUN));
         assertThat(refusal.reason()).isEqualTo(Reason.INVALID);
         assertThat(refusal)
                 .hasMessageContaining("spec.metrics[2].pods.metric.name")
@@ -119,7 +118,7 @@ interface HpaPolicyContract extends Port {
     }
 
     @Test
-    default void somebodyElsesAutoscalerIsNotTouched() {
+    default void unmanagedAutoscalerIsNotModified() {
         create(deployment("web"));
         HorizontalPodAutoscaler other = HpaPolicyArgs.from(arguments())
                 .policy()
@@ -129,7 +128,7 @@ interface HpaPolicyContract extends Port {
                 .withLabels(Map.of())
                 .endMetadata()
                 .build();
-        answer(cluster().create(Kind.HPA, other, WriteOptions.FOR_REAL));
+        await(cluster().create(Kind.HPA, other, WriteOptions.FOR_REAL));
         Map<String, Object> more = arguments();
         more.put("max", 12);
 

@@ -34,14 +34,14 @@ interface JobContract extends Port {
      * Returns an image that logs {@code one} and {@code two} and then exits. Empty if the cluster neither runs nor
      * simulates containers.
      */
-    default Optional<String> talkative() {
+    default Optional<String> loggingImage() {
         return Optional.empty();
     }
 
     @Test
-    default void aSuspendedJobHasNoPodUntilItGoesOnAndTakesAllThatItOwnsWithIt() {
-        Job job = answer(cluster().create(Kind.JOB, job("build", "busybox", true), WriteOptions.FOR_REAL));
-        answer(cluster()
+    default void suspendedJobHasNoPodUntilResumedAndDeletionCascades() {
+        Job job = await(cluster().create(Kind.JOB, job("build", "busybox", true), WriteOptions.FOR_REAL));
+        await(cluster()
                 .create(
                         Kind.CONFIG_MAP,
                         new ConfigMapBuilder()
@@ -61,18 +61,18 @@ interface JobContract extends Port {
         until("it to be seen as suspended", () -> condition("build", "Suspended"));
         assertThat(pods("build")).isEmpty();
 
-        answer(cluster()
+        await(cluster()
                 .patch(Kind.JOB, ns(), "build", Patch.merge("{\"spec\":{\"suspend\":false}}"), WriteOptions.FOR_REAL));
         until("its pod", () -> pods("build").size() == 1);
         assertThat(pods("build").get(0).getMetadata().getLabels()).containsEntry("mine", "yes");
 
-        answer(cluster().delete(Kind.JOB, ns(), "build", DeleteOptions.BACKGROUND));
+        await(cluster().delete(Kind.JOB, ns(), "build", DeleteOptions.BACKGROUND));
         until("all of it to be gone", () -> pods("build").isEmpty() && isGone("part") && jobIsGone("build"));
     }
 
     @Test
-    default void aJobWithoutRoomInItsQuotaSaysSoInAnEvent() {
-        answer(cluster()
+    default void jobExceedingQuotaEmitsEvent() {
+        await(cluster()
                 .create(
                         Kind.RESOURCE_QUOTA,
                         new ResourceQuotaBuilder()
@@ -85,7 +85,7 @@ interface JobContract extends Port {
                                 .endSpec()
                                 .build(),
                         WriteOptions.FOR_REAL));
-        answer(cluster().create(Kind.JOB, job("big", "busybox", false), WriteOptions.FOR_REAL));
+        await(cluster().create(Kind.JOB, job("big", "busybox", false), WriteOptions.FOR_REAL));
 
         until("an event", () -> events("big").stream()
                 .anyMatch(each -> each.startsWith("FailedCreate ") && each.contains("exceeded quota: team")));
@@ -93,27 +93,27 @@ interface JobContract extends Port {
     }
 
     @Test
-    default void thereIsNoLogOfAPodThatIsNotThere() {
+    default void logOfMissingPodIsNotFound() {
         Read read = new Read();
         cluster().log(new LogSource(ns(), "nobody", "build", Optional.empty()), read);
-        until("an answer", () -> read.over);
+        until("an answer", () -> read.closed);
 
         assertThat(read.lines).isEmpty();
         assertThat(read.end.map(KubeException::reason)).contains(Reason.NOT_FOUND);
     }
 
     @Test
-    default void aLogIsToldFromItsBeginningOrFromATimeOnAndEndsWithItsContainer() {
+    default void logStreamsFromStartOrSinceTimeAndEndsWithContainer() {
         assumeTrue(
-                talkative().isPresent(),
+                loggingImage().isPresent(),
                 "the nodes of this cluster run no containers, so that there is nothing to read");
-        answer(cluster().create(Kind.JOB, job("talk", talkative().get(), false), WriteOptions.FOR_REAL));
+        await(cluster().create(Kind.JOB, job("talk", loggingImage().get(), false), WriteOptions.FOR_REAL));
         until("it to run", () -> pods("talk").stream()
                 .anyMatch(each -> "Running".equals(each.getStatus().getPhase())));
         String pod = pods("talk").get(0).getMetadata().getName();
         Read read = new Read();
         cluster().log(new LogSource(ns(), pod, "build", Optional.empty()), read);
-        until("its end", () -> read.over);
+        until("its end", () -> read.closed);
 
         assertThat(read.end).isEmpty();
         assertThat(read.lines).containsExactly("one", "two");
@@ -121,7 +121,7 @@ interface JobContract extends Port {
         until("its success", () -> condition("talk", "Complete"));
         Read again = new Read();
         cluster().log(new LogSource(ns(), pod, "build", Optional.of(read.times.get(1))), again);
-        until("its end", () -> again.over);
+        until("its end", () -> again.closed);
         assertThat(again.lines).endsWith("two");
         Read tooLate = new Read();
         cluster()
@@ -132,24 +132,24 @@ interface JobContract extends Port {
                                 "build",
                                 Optional.of(read.times.get(1).plusSeconds(1))),
                         tooLate);
-        until("its end", () -> tooLate.over);
+        until("its end", () -> tooLate.closed);
         assertThat(tooLate.lines).isEmpty();
     }
 
     private List<Pod> pods(String job) {
-        return answer(cluster().list(Kind.POD, ns(), Selector.of(Map.of("job-name", job))))
+        return await(cluster().list(Kind.POD, ns(), Selector.of(Map.of("job-name", job))))
                 .items();
     }
 
     private List<String> events(String job) {
-        return answer(cluster().list(Kind.EVENT, ns(), Selector.EVERYTHING)).items().stream()
+        return await(cluster().list(Kind.EVENT, ns(), Selector.EVERYTHING)).items().stream()
                 .filter(each -> job.equals(each.getInvolvedObject().getName()))
                 .map(each -> each.getReason() + " " + each.getMessage())
                 .toList();
     }
 
     private boolean condition(String job, String type) {
-        Job now = answer(cluster().get(Kind.JOB, ns(), job));
+        Job now = await(cluster().get(Kind.JOB, ns(), job));
         return now.getStatus() != null
                 && now.getStatus().getConditions() != null
                 && now.getStatus().getConditions().stream()
@@ -157,12 +157,12 @@ interface JobContract extends Port {
     }
 
     private boolean isGone(String map) {
-        return answer(cluster().list(Kind.CONFIG_MAP, ns(), Selector.EVERYTHING)).items().stream()
+        return await(cluster().list(Kind.CONFIG_MAP, ns(), Selector.EVERYTHING)).items().stream()
                 .noneMatch(each -> map.equals(each.getMetadata().getName()));
     }
 
     private boolean jobIsGone(String job) {
-        return answer(cluster().list(Kind.JOB, ns(), Selector.EVERYTHING)).items().stream()
+        return await(cluster().list(Kind.JOB, ns(), Selector.EVERYTHING)).items().stream()
                 .noneMatch(each -> job.equals(each.getMetadata().getName()));
     }
 
@@ -196,7 +196,7 @@ interface JobContract extends Port {
         final List<String> lines = Collections.synchronizedList(new ArrayList<>());
         final List<Instant> times = Collections.synchronizedList(new ArrayList<>());
         volatile Optional<KubeException> end = Optional.empty();
-        volatile boolean over;
+        volatile boolean closed;
 
         @Override
         public void line(Instant at, String text) {
@@ -207,7 +207,7 @@ interface JobContract extends Port {
         @Override
         public void closed(Optional<KubeException> cause) {
             end = cause;
-            over = true;
+            closed = true;
         }
     }
 }

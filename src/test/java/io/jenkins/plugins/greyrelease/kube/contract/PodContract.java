@@ -25,7 +25,7 @@ interface PodContract extends Port {
         createReady(running("cart"));
         String name = pods().get(0).getMetadata().getName();
 
-        answer(patch(name, "{\"metadata\":{\"labels\":{\"app\":null}}}"));
+        await(patch(name, "{\"metadata\":{\"labels\":{\"app\":null}}}"));
         until("another pod", () -> pods().size() == 3);
 
         until(
@@ -39,23 +39,23 @@ interface PodContract extends Port {
         createReady(running("cart"));
         String name = pods().get(0).getMetadata().getName();
 
-        assertThat(refusal(deadline(name, "0")).reason()).isEqualTo(Reason.INVALID);
-        assertThat(answer(deadline(name, "7200")).getSpec().getActiveDeadlineSeconds())
+        assertThat(failureOf(deadline(name, "0")).reason()).isEqualTo(Reason.INVALID);
+        assertThat(await(deadline(name, "7200")).getSpec().getActiveDeadlineSeconds())
                 .isEqualTo(7200);
-        assertThat(answer(deadline(name, "3600")).getSpec().getActiveDeadlineSeconds())
+        assertThat(await(deadline(name, "3600")).getSpec().getActiveDeadlineSeconds())
                 .isEqualTo(3600);
-        assertThat(refusal(deadline(name, "7200")))
+        assertThat(failureOf(deadline(name, "7200")))
                 .hasMessageContaining("must be less than or equal to previous value");
-        assertThat(refusal(deadline(name, "null")))
+        assertThat(failureOf(deadline(name, "null")))
                 .hasMessageContaining("must not update from a positive integer to nil value");
     }
 
     @Test
-    default void aPodWhoseDeadlineIsOverFailsAndStays() {
+    default void podPastItsDeadlineFailsAndIsNotDeleted() {
         createReady(running("cart"));
         String name = pods().get(0).getMetadata().getName();
 
-        answer(deadline(name, "1"));
+        await(deadline(name, "1"));
         until("its end", () -> "Failed".equals(pod(name).getStatus().getPhase()));
 
         assertThat(pod(name).getStatus().getReason()).isEqualTo("DeadlineExceeded");
@@ -63,36 +63,36 @@ interface PodContract extends Port {
     }
 
     @Test
-    default void aCommandEndsWithWhatItWroteAndItsExitCode() {
+    default void execReturnsOutputAndExitCode() {
         assumeTrue(runsPrograms(), "containers run no programs here");
         createReady(running("cart"));
         String name = pods().get(0).getMetadata().getName();
 
         PodCommand.Result result =
-                answer(exec(name, "server", "sh", "-c", "echo \"$0 é\"; echo no >&2; exit 3", "two words"));
+                await(exec(name, "server", "sh", "-c", "echo \"$0 é\"; echo no >&2; exit 3", "two words"));
         assertThat(result).isEqualTo(new PodCommand.Result(3, "two words é\n", "no\n", false));
-        PodCommand.Result more = answer(exec(name, "server", "sh", "-c", "head -c 5000 /dev/zero | tr '\\0' x"));
+        PodCommand.Result more = await(exec(name, "server", "sh", "-c", "head -c 5000 /dev/zero | tr '\\0' x"));
         assertThat(more).isEqualTo(new PodCommand.Result(0, "x".repeat(1000), "", true));
-        assertThat(refusal(exec(name, "server", "no-such-program")))
+        assertThat(failureOf(exec(name, "server", "no-such-program")))
                 .hasMessageContaining("executable file not found")
                 .extracting(KubeException::reason)
                 .isEqualTo(Reason.SERVER_ERROR);
-        assertThat(refusal(exec(name, "server", "sleep", "1000")).reason()).isEqualTo(Reason.TIMEOUT);
+        assertThat(failureOf(exec(name, "server", "sleep", "1000")).reason()).isEqualTo(Reason.TIMEOUT);
     }
 
     @Test
-    default void aCommandIsForAContainerThatIsThere() {
+    default void execRequiresExistingPodAndContainer() {
         assumeTrue(reachesContainers(), "no way to containers here");
         createReady(running("cart"));
         String name = pods().get(0).getMetadata().getName();
 
-        assertThat(answer(exec(name, "server", "true")).exitCode()).isZero();
-        assertThat(refusal(exec(name, "other", "true")).reason()).isEqualTo(Reason.INVALID);
-        assertThat(refusal(exec("nobody", "server", "true")).reason()).isEqualTo(Reason.NOT_FOUND);
+        assertThat(await(exec(name, "server", "true")).exitCode()).isZero();
+        assertThat(failureOf(exec(name, "other", "true")).reason()).isEqualTo(Reason.INVALID);
+        assertThat(failureOf(exec("nobody", "server", "true")).reason()).isEqualTo(Reason.NOT_FOUND);
     }
 
-    private CompletableFuture<PodCommand.Result> exec(String pod, String container, String... words) {
-        return cluster().exec(new PodCommand(ns(), pod, container, List.of(words), 1000, Duration.ofSeconds(20)));
+    private CompletableFuture<PodCommand.Result> exec(String pod, String container, String... argv) {
+        return cluster().exec(new PodCommand(ns(), pod, container, List.of(argv), 1000, Duration.ofSeconds(20)));
     }
 
     private CompletableFuture<Pod> deadline(String pod, String seconds) {
@@ -104,11 +104,11 @@ interface PodContract extends Port {
     }
 
     private Pod pod(String name) {
-        return answer(cluster().get(Kind.POD, ns(), name));
+        return await(cluster().get(Kind.POD, ns(), name));
     }
 
     private List<Pod> pods() {
-        return answer(cluster().list(Kind.POD, ns(), Selector.of(Map.of("app", "cart"))))
+        return await(cluster().list(Kind.POD, ns(), Selector.of(Map.of("app", "cart"))))
                 .items();
     }
 }

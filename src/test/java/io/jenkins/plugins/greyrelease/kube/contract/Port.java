@@ -26,13 +26,13 @@ interface Port {
     Cluster cluster();
 
     /** Advances time until the condition holds. Fails after a timeout. */
-    void until(String what, BooleanSupplier holds);
+    void until(String what, BooleanSupplier condition);
 
     /** Makes the server discard its watch history, as etcd compaction does. */
-    void forgetThePast();
+    void compactHistory();
 
     /** Makes the server send bookmarks more often. */
-    void hastenBookmarks();
+    void speedUpBookmarks();
 
     /** Whether exec requests reach containers. */
     default boolean reachesContainers() {
@@ -45,7 +45,7 @@ interface Port {
     }
 
     /** Waits for a call and returns its result. */
-    default <T> T answer(CompletableFuture<T> call) {
+    default <T> T await(CompletableFuture<T> call) {
         until("an answer", call::isDone);
         Object[] outcome = new Object[2];
         call.whenComplete((result, failure) -> {
@@ -59,7 +59,7 @@ interface Port {
     }
 
     /** Waits for a call to fail, and returns the exception as a callback on that same future receives it. */
-    default KubeException refusal(CompletableFuture<?> call) {
+    default KubeException failureOf(CompletableFuture<?> call) {
         until("an answer", call::isDone);
         Throwable[] seen = new Throwable[1];
         call.whenComplete((result, failure) -> seen[0] = failure);
@@ -70,11 +70,11 @@ interface Port {
     }
 
     default ConfigMap create(ConfigMap map) {
-        return answer(cluster().create(Kind.CONFIG_MAP, map, WriteOptions.FOR_REAL));
+        return await(cluster().create(Kind.CONFIG_MAP, map, WriteOptions.FOR_REAL));
     }
 
     default Deployment create(Deployment deployment) {
-        return answer(cluster().create(Kind.DEPLOYMENT, deployment, WriteOptions.FOR_REAL));
+        return await(cluster().create(Kind.DEPLOYMENT, deployment, WriteOptions.FOR_REAL));
     }
 
     /** Creates the Deployment and waits until its three pods are ready. */
@@ -88,7 +88,7 @@ interface Port {
     }
 
     default Deployment read(Deployment deployment) {
-        return answer(
+        return await(
                 cluster().get(Kind.DEPLOYMENT, ns(), deployment.getMetadata().getName()));
     }
 
@@ -98,7 +98,7 @@ interface Port {
             Deployment seen = read(deployment);
             Deployment changed = change.apply(new DeploymentBuilder(seen)).build();
             try {
-                return answer(cluster().update(Kind.DEPLOYMENT, seen, changed, options));
+                return await(cluster().update(Kind.DEPLOYMENT, seen, changed, options));
             } catch (KubeException e) {
                 if (e.reason() != KubeException.Reason.CONFLICT || tries == 10) {
                     throw e;

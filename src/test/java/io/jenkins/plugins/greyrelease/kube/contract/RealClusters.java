@@ -37,7 +37,7 @@ public final class RealClusters implements AutoCloseable {
             new Kind<>(Namespace.class, "", "v1", "Namespace", "namespaces", false);
     public static final Kind<ServiceAccount> SERVICE_ACCOUNT =
             new Kind<>(ServiceAccount.class, "", "v1", "ServiceAccount", "serviceaccounts", true);
-    private static final Duration LONGEST = Duration.ofMinutes(2);
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(2);
 
     private final Path kubeconfig = Path.of(System.getProperty(KUBECONFIG));
     private final List<String> names =
@@ -139,17 +139,17 @@ public final class RealClusters implements AutoCloseable {
     /** Waits for the given time. */
     public void pass(Duration time) {
         Duration end = scheduler.elapsed().plus(time);
-        until("time to pass", () -> scheduler.elapsed().compareTo(end) >= 0, time.plus(LONGEST));
+        until("time to pass", () -> scheduler.elapsed().compareTo(end) >= 0, time.plus(DEFAULT_TIMEOUT));
     }
 
     /** Waits until the condition holds. Fails after two minutes. */
-    public void until(String what, BooleanSupplier holds) {
-        until(what, holds, LONGEST);
+    public void until(String what, BooleanSupplier condition) {
+        until(what, condition, DEFAULT_TIMEOUT);
     }
 
     /** Waits until the condition holds. Fails after the given timeout. */
-    public void until(String what, BooleanSupplier holds, Duration longest) {
-        Waiting.until(scheduler, what, holds, longest);
+    public void until(String what, BooleanSupplier condition, Duration timeout) {
+        Waiting.until(scheduler, what, condition, timeout);
     }
 
     @Override

@@ -41,8 +41,8 @@ class RealContractTest extends ClusterContract {
     }
 
     @Override
-    public void until(String what, BooleanSupplier holds) {
-        real.until(what, holds);
+    public void until(String what, BooleanSupplier condition) {
+        real.until(what, condition);
     }
 
     /** On a testbed, containers are local processes. Other clusters cannot pull the images of these tests. */
@@ -57,7 +57,7 @@ class RealContractTest extends ClusterContract {
     }
 
     @Override
-    public void forgetThePast() {
+    public void compactHistory() {
         Optional<Testbed> testbed = real.testbed();
         assumeThat(testbed)
                 .as("only of a testbed may we start the API server anew, which knows nothing older than itself")
@@ -68,7 +68,7 @@ class RealContractTest extends ClusterContract {
     }
 
     @Override
-    public void hastenBookmarks() {
+    public void speedUpBookmarks() {
         // the API server sends bookmarks about once a minute, and a client cannot change that
     }
 

@@ -49,20 +49,20 @@ public final class Served implements AutoCloseable {
 
     /** Creates a new client. */
     public KubernetesFleet client() {
-        return kept(new KubernetesFleet(spec, this::login, scheduler));
+        return register(new KubernetesFleet(spec, this::login, scheduler));
     }
 
     /** Creates a client with timeouts that are long enough for a busy machine. */
-    public KubernetesFleet patientClient() {
-        Duration longest = Duration.ofMinutes(LastResort.MINUTES);
-        return kept(new KubernetesFleet(spec, this::login, scheduler, new ApiTimeouts(longest, longest)));
+    public KubernetesFleet clientWithLongTimeouts() {
+        Duration timeout = Duration.ofMinutes(LastResort.MINUTES);
+        return register(new KubernetesFleet(spec, this::login, scheduler, new ApiTimeouts(timeout, timeout)));
     }
 
     private ClusterLogin login(ClusterSpec cluster) {
         return new ClusterLogin.Kubeconfig(server.kubeconfig(), cluster.name());
     }
 
-    private KubernetesFleet kept(KubernetesFleet client) {
+    private KubernetesFleet register(KubernetesFleet client) {
         clients.add(client);
         return client;
     }
@@ -97,8 +97,8 @@ public final class Served implements AutoCloseable {
     }
 
     /** Waits until the condition holds. */
-    public void until(String what, BooleanSupplier holds) {
-        Waiting.until(scheduler, what, holds, Duration.ofMinutes(LastResort.MINUTES));
+    public void until(String what, BooleanSupplier condition) {
+        Waiting.until(scheduler, what, condition, Duration.ofMinutes(LastResort.MINUTES));
     }
 
     @Override

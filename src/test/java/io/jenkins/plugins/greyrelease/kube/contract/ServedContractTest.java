@@ -21,7 +21,7 @@ class ServedContractTest extends ClusterContract {
             new SimulatedCluster(ClusterSpec.simulated("gd9-a"), time, new SplittableRandom(1));
     private final Served served = new Served(List.of(simulated), time, PACE);
     private final Cluster cluster =
-            served.patientClient().fleet().members().get(0).cluster();
+            served.clientWithLongTimeouts().fleet().members().get(0).cluster();
 
     @AfterEach
     void close() {
@@ -34,22 +34,22 @@ class ServedContractTest extends ClusterContract {
     }
 
     @Override
-    public void until(String what, BooleanSupplier holds) {
-        served.until(what, holds);
+    public void until(String what, BooleanSupplier condition) {
+        served.until(what, condition);
     }
 
     @Override
-    public void forgetThePast() {
+    public void compactHistory() {
         served.inside(() -> simulated.server().compact());
     }
 
     @Override
-    public void hastenBookmarks() {
+    public void speedUpBookmarks() {
         served.inside(() -> simulated.server().bookmarkEvery(Duration.ofSeconds(1)));
     }
 
     @Override
-    public Optional<String> talkative() {
+    public Optional<String> loggingImage() {
         served.inside(() -> simulated
                 .images()
                 .work("talk", pod -> ContainerWork.succeeds(Duration.ofSeconds(6), "", List.of("one", "two"))));

@@ -25,27 +25,27 @@ class SimulatedContractTest extends ClusterContract {
     }
 
     @Override
-    public void until(String what, BooleanSupplier holds) {
+    public void until(String what, BooleanSupplier condition) {
         // the condition may itself advance time, so it is evaluated between time steps and not between events
         Duration limit = time.elapsed().plus(Duration.ofMinutes(10));
-        while (!holds.getAsBoolean()) {
+        while (!condition.getAsBoolean()) {
             assertThat(time.elapsed()).as("waiting for %s", what).isLessThan(limit);
             time.advance(Duration.ofMillis(20));
         }
     }
 
     @Override
-    public void forgetThePast() {
+    public void compactHistory() {
         simulated.server().compact();
     }
 
     @Override
-    public void hastenBookmarks() {
+    public void speedUpBookmarks() {
         simulated.server().bookmarkEvery(Duration.ofMillis(50));
     }
 
     @Override
-    public Optional<String> talkative() {
+    public Optional<String> loggingImage() {
         simulated
                 .images()
                 .work("talk", pod -> ContainerWork.succeeds(Duration.ofSeconds(6), "", List.of("one", "two")));

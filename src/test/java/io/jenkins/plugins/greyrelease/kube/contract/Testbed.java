@@ -21,22 +21,22 @@ public record Testbed(Path state) {
 
     /** Kills a component. The process has exited when this method returns. */
     public void kill(String cluster, String component) {
-        act(program("process", cluster, component, "kill"));
+        run(program("process", cluster, component, "kill"));
     }
 
     /** Starts a component with its previous arguments. It must not be running already. */
     public void start(String cluster, String component) {
-        act(program("process", cluster, component, "start"));
+        run(program("process", cluster, component, "start"));
     }
 
     /** Suspends a component's process, as if its machine were overloaded. */
     public void halt(String cluster, String component) {
-        act(program("process", cluster, component, "stop"));
+        run(program("process", cluster, component, "stop"));
     }
 
     /** Resumes a suspended component. */
     public void resume(String cluster, String component) {
-        act(program("process", cluster, component, "continue"));
+        run(program("process", cluster, component, "continue"));
     }
 
     private List<String> program(String... args) {
@@ -44,7 +44,7 @@ public record Testbed(Path state) {
                 .toList();
     }
 
-    private void act(List<String> command) {
+    private void run(List<String> command) {
         try {
             Process process = new ProcessBuilder(command)
                     .redirectErrorStream(true)

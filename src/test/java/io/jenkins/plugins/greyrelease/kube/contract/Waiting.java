@@ -13,17 +13,17 @@ import java.util.function.BooleanSupplier;
 
 /** Helpers that wait in real time without calling sleep. */
 final class Waiting {
-    private static final Duration LOOK_AGAIN = Duration.ofMillis(5);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
 
     private Waiting() {}
 
     /** Waits until the condition holds. Fails after the timeout. */
-    static void until(Scheduler scheduler, String what, BooleanSupplier holds, Duration longest) {
-        Duration limit = scheduler.elapsed().plus(longest);
-        while (!holds.getAsBoolean()) {
+    static void until(Scheduler scheduler, String what, BooleanSupplier condition, Duration timeout) {
+        Duration limit = scheduler.elapsed().plus(timeout);
+        while (!condition.getAsBoolean()) {
             assertThat(scheduler.elapsed()).as("waiting for %s", what).isLessThan(limit);
             CompletableFuture<Void> tick = new CompletableFuture<>();
-            scheduler.after(LOOK_AGAIN, () -> tick.complete(null));
+            scheduler.after(POLL_INTERVAL, () -> tick.complete(null));
             join(tick, what);
         }
     }

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 interface WatchContract extends Port {
 
     @Test
-    default void aListShowsWhatTheSelectorMatchesByName() {
+    default void listReturnsMatchingObjectsSortedByName() {
         create(map("c", Map.of("app", "cart", "track", "stable")));
         create(map("a", Map.of("app", "cart", "track", "canary")));
         create(map("b", Map.of("app", "shop")));
@@ -49,118 +49,119 @@ interface WatchContract extends Port {
     default void aKindThatIsNotServedIsNotFound() {
         Kind<GenericKubernetesResource> unknown =
                 new Kind<>(GenericKubernetesResource.class, "nowhere.example", "v1", "Unknown", "unknowns", true);
-        Heard heard = new Heard();
-        cluster().watch(unknown, ns(), Selector.EVERYTHING, "1", heard.as());
+        Heard recorder = new Heard();
+        cluster().watch(unknown, ns(), Selector.EVERYTHING, "1", recorder.listener());
 
-        assertThat(refusal(cluster().list(unknown, ns(), Selector.EVERYTHING)).reason())
+        assertThat(failureOf(cluster().list(unknown, ns(), Selector.EVERYTHING)).reason())
                 .isEqualTo(Reason.NOT_FOUND);
-        assertThat(refusal(cluster().get(unknown, ns(), "one")).reason()).isEqualTo(Reason.NOT_FOUND);
-        until("the end of the watch", () -> !heard.lines.isEmpty());
-        assertThat(heard.lines).containsExactly("closed NOT_FOUND");
+        assertThat(failureOf(cluster().get(unknown, ns(), "one")).reason()).isEqualTo(Reason.NOT_FOUND);
+        until("the end of the watch", () -> !recorder.lines.isEmpty());
+        assertThat(recorder.lines).containsExactly("closed NOT_FOUND");
     }
 
     @Test
-    default void aWatchIsTakenAndThenTellsEveryChangeSinceTheListInOrder() {
-        Heard heard = new Heard();
+    default void watchOpensAndDeliversAllChangesSinceListInOrder() {
+        Heard recorder = new Heard();
         ConfigMap first = create(map("before"));
         String version = list(Selector.EVERYTHING).resourceVersion();
         create(map("missed"));
-        try (Watch watch = cluster().watch(Kind.CONFIG_MAP, ns(), Selector.EVERYTHING, version, heard.as())) {
-            until("what was missed", () -> heard.lines.size() >= 2);
-            answer(cluster()
+        try (Watch watch = cluster().watch(Kind.CONFIG_MAP, ns(), Selector.EVERYTHING, version, recorder.listener())) {
+            until("what was missed", () -> recorder.lines.size() >= 2);
+            await(cluster()
                     .update(
                             Kind.CONFIG_MAP,
                             first,
                             first.edit().addToData("a", "1").build(),
                             WriteOptions.FOR_REAL));
-            answer(cluster().delete(Kind.CONFIG_MAP, ns(), "before", DeleteOptions.BACKGROUND));
-            until("all of it", () -> heard.lines.size() >= 4);
+            await(cluster().delete(Kind.CONFIG_MAP, ns(), "before", DeleteOptions.BACKGROUND));
+            until("all of it", () -> recorder.lines.size() >= 4);
 
-            assertThat(heard.lines)
+            assertThat(recorder.lines)
                     .containsExactly("opened", "ADDED missed", "MODIFIED before a=1", "DELETED before a=1");
-            assertThat(heard.versions).isSorted().doesNotHaveDuplicates();
+            assertThat(recorder.versions).isSorted().doesNotHaveDuplicates();
             assertThat(watch).isNotNull();
         }
     }
 
     @Test
-    default void aQuietWatchIsTakenAllTheSame() {
-        Heard heard = new Heard();
+    default void watchWithoutEventsStillOpens() {
+        Heard recorder = new Heard();
         cluster()
                 .watch(
                         Kind.CONFIG_MAP,
                         ns(),
                         Selector.EVERYTHING,
                         list(Selector.EVERYTHING).resourceVersion(),
-                        heard.as());
+                        recorder.listener());
 
-        until("the server to take it", () -> !heard.lines.isEmpty());
-        assertThat(heard.lines).containsExactly("opened");
+        until("the server to take it", () -> !recorder.lines.isEmpty());
+        assertThat(recorder.lines).containsExactly("opened");
     }
 
     @Test
-    default void whatCeasesToMatchLeaves() {
-        Heard heard = new Heard();
+    default void objectThatStopsMatchingIsReportedAsDeleted() {
+        Heard recorder = new Heard();
         LabelSelector selector = Selector.of(Map.of("team", "x"));
         String version = list(selector).resourceVersion();
-        cluster().watch(Kind.CONFIG_MAP, ns(), selector, version, heard.as());
+        cluster().watch(Kind.CONFIG_MAP, ns(), selector, version, recorder.listener());
         create(map("other", Map.of("team", "y")));
         create(map("one", Map.of("team", "x")));
-        answer(cluster()
+        await(cluster()
                 .patch(
                         Kind.CONFIG_MAP,
                         ns(),
                         "one",
                         Patch.merge("{\"metadata\":{\"labels\":{\"team\":\"z\"}}}"),
                         WriteOptions.FOR_REAL));
-        until("it to leave", () -> heard.lines.size() >= 3);
+        until("it to leave", () -> recorder.lines.size() >= 3);
 
-        assertThat(heard.lines).containsExactly("opened", "ADDED one", "DELETED one");
+        assertThat(recorder.lines).containsExactly("opened", "ADDED one", "DELETED one");
     }
 
     @Test
-    default void aClosedWatchHearsNothingMore() {
-        Heard heard = new Heard();
+    default void closedWatchReceivesNoEvents() {
+        Heard recorder = new Heard();
         Heard other = new Heard();
         String version = list(Selector.EVERYTHING).resourceVersion();
-        Watch closed = cluster().watch(Kind.CONFIG_MAP, ns(), Selector.EVERYTHING, version, heard.as());
-        cluster().watch(Kind.CONFIG_MAP, ns(), Selector.EVERYTHING, version, other.as());
-        until("both to be taken", () -> heard.lines.size() + other.lines.size() == 2);
+        Watch closed = cluster().watch(Kind.CONFIG_MAP, ns(), Selector.EVERYTHING, version, recorder.listener());
+        cluster().watch(Kind.CONFIG_MAP, ns(), Selector.EVERYTHING, version, other.listener());
+        until("both to be taken", () -> recorder.lines.size() + other.lines.size() == 2);
         closed.close();
         create(map("one"));
         until("the other to hear of it", () -> other.lines.size() == 2);
 
-        assertThat(heard.lines).containsExactly("opened");
+        assertThat(recorder.lines).containsExactly("opened");
     }
 
     @Test
-    default void aWatchFromAForgottenPastHasExpired() {
+    default void watchFromCompactedVersionExpires() {
         String version = list(Selector.EVERYTHING).resourceVersion();
         create(map("one"));
-        forgetThePast();
-        Heard heard = new Heard();
-        cluster().watch(Kind.CONFIG_MAP, ns(), Selector.EVERYTHING, version, heard.as());
-        until("it to end", () -> heard.end != null);
+        compactHistory();
+        Heard recorder = new Heard();
+        cluster().watch(Kind.CONFIG_MAP, ns(), Selector.EVERYTHING, version, recorder.listener());
+        until("it to end", () -> recorder.end != null);
 
-        assertThat(heard.end.reason()).isEqualTo(Reason.EXPIRED);
-        assertThat(heard.end.status()).isEqualTo(410);
+        assertThat(recorder.end.reason()).isEqualTo(Reason.EXPIRED);
+        assertThat(recorder.end.status()).isEqualTo(410);
     }
 
     @Test
-    default void bookmarksTellAQuietWatchHowFarItHasCome() {
-        hastenBookmarks();
-        Heard heard = new Heard();
+    default void bookmarksAdvanceVersionOfIdleWatch() {
+        speedUpBookmarks();
+        Heard recorder = new Heard();
         LabelSelector nothing = Selector.of(Map.of("no", "match"));
-        cluster().watch(Kind.CONFIG_MAP, ns(), nothing, list(nothing).resourceVersion(), heard.as());
+        cluster().watch(Kind.CONFIG_MAP, ns(), nothing, list(nothing).resourceVersion(), recorder.listener());
         String version = create(map("one")).getMetadata().getResourceVersion();
 
         // the server's version counter spans all kinds, so a bookmark may be newer than this version, although it need
         // not reflect the latest change of other kinds
-        until("a bookmark of that", () -> heard.bookmarks.stream().anyMatch(each -> each >= Long.parseLong(version)));
+        until("a bookmark of that", () -> recorder.bookmarks.stream()
+                .anyMatch(each -> each >= Long.parseLong(version)));
     }
 
     private Listing<ConfigMap> list(LabelSelector selector) {
-        return answer(cluster().list(Kind.CONFIG_MAP, ns(), selector));
+        return await(cluster().list(Kind.CONFIG_MAP, ns(), selector));
     }
 
     private List<String> listed(LabelSelector selector) {
@@ -186,7 +187,7 @@ interface WatchContract extends Port {
         final List<Long> bookmarks = new CopyOnWriteArrayList<>();
         volatile KubeException end;
 
-        <T extends io.fabric8.kubernetes.api.model.HasMetadata> WatchListener<T> as() {
+        <T extends io.fabric8.kubernetes.api.model.HasMetadata> WatchListener<T> listener() {
             return new WatchListener<>() {
                 @Override
                 public void opened() {

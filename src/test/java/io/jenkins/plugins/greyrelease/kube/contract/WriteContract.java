@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 interface WriteContract extends Port {
 
     @Test
-    default void whatIsCreatedComesBackWithWhatTheServerAdds() {
+    default void createReturnsObjectWithServerDefaults() {
         Deployment created = create(deployment("cart"));
 
         assertThat(created.getMetadata().getUid()).isNotBlank();
@@ -43,13 +43,13 @@ interface WriteContract extends Port {
     }
 
     @Test
-    default void whatIsNotThereIsNotFound() {
-        KubeException refusal = refusal(cluster().get(Kind.DEPLOYMENT, ns(), "nobody"));
+    default void missingObjectIsNotFound() {
+        KubeException error = failureOf(cluster().get(Kind.DEPLOYMENT, ns(), "nobody"));
 
-        assertThat(refusal.reason()).isEqualTo(Reason.NOT_FOUND);
-        assertThat(refusal.status()).isEqualTo(404);
-        assertThat(refusal).hasMessageContaining("get deployment/nobody in " + ns() + ": 404 ");
-        assertThat(refusal(cluster().patch(Kind.DEPLOYMENT, ns(), "nobody", Patch.merge("{}"), WriteOptions.FOR_REAL))
+        assertThat(error.reason()).isEqualTo(Reason.NOT_FOUND);
+        assertThat(error.status()).isEqualTo(404);
+        assertThat(error).hasMessageContaining("get deployment/nobody in " + ns() + ": 404 ");
+        assertThat(failureOf(cluster().patch(Kind.DEPLOYMENT, ns(), "nobody", Patch.merge("{}"), WriteOptions.FOR_REAL))
                         .reason())
                 .isEqualTo(Reason.NOT_FOUND);
         ConfigMap none = map("nobody")
@@ -58,7 +58,7 @@ interface WriteContract extends Port {
                 .withResourceVersion("1")
                 .endMetadata()
                 .build();
-        assertThat(refusal(cluster()
+        assertThat(failureOf(cluster()
                                 .update(
                                         Kind.CONFIG_MAP,
                                         none,
@@ -69,41 +69,41 @@ interface WriteContract extends Port {
     }
 
     @Test
-    default void aNameIsTakenOnce() {
+    default void duplicateCreateFailsWithAlreadyExists() {
         create(map("one"));
 
-        KubeException refusal = refusal(cluster().create(Kind.CONFIG_MAP, map("one"), WriteOptions.FOR_REAL));
-        assertThat(refusal.reason()).isEqualTo(Reason.ALREADY_EXISTS);
-        assertThat(refusal.status()).isEqualTo(409);
+        KubeException error = failureOf(cluster().create(Kind.CONFIG_MAP, map("one"), WriteOptions.FOR_REAL));
+        assertThat(error.reason()).isEqualTo(Reason.ALREADY_EXISTS);
+        assertThat(error.status()).isEqualTo(409);
     }
 
     @Test
-    default void anUpdateOfAnOlderStateIsAConflict() {
+    default void staleUpdateIsConflict() {
         ConfigMap first = create(map("one"));
-        ConfigMap second = answer(cluster()
+        ConfigMap second = await(cluster()
                 .update(Kind.CONFIG_MAP, first, first.edit().addToData("a", "1").build(), WriteOptions.FOR_REAL));
 
-        KubeException refusal = refusal(cluster()
+        KubeException error = failureOf(cluster()
                 .update(Kind.CONFIG_MAP, first, first.edit().addToData("a", "2").build(), WriteOptions.FOR_REAL));
-        assertThat(refusal.reason()).isEqualTo(Reason.CONFLICT);
-        assertThat(refusal.status()).isEqualTo(409);
-        assertThat(answer(cluster().get(Kind.CONFIG_MAP, ns(), "one"))).isEqualTo(second);
+        assertThat(error.reason()).isEqualTo(Reason.CONFLICT);
+        assertThat(error.status()).isEqualTo(409);
+        assertThat(await(cluster().get(Kind.CONFIG_MAP, ns(), "one"))).isEqualTo(second);
     }
 
     /** The server cannot apply the second patch at all, and reports that before it compares versions. */
     @Test
-    default void anUpdateThatTakesAwayWhatIsGoneByNowIsAConflict() {
+    default void updateRemovingAlreadyRemovedFieldIsConflict() {
         ConfigMap first = create(map("one"));
         ConfigMap without = first.edit().removeFromData("key").build();
-        answer(cluster().update(Kind.CONFIG_MAP, first, without, WriteOptions.FOR_REAL));
+        await(cluster().update(Kind.CONFIG_MAP, first, without, WriteOptions.FOR_REAL));
 
-        assertThat(refusal(cluster().update(Kind.CONFIG_MAP, first, without, WriteOptions.FOR_REAL))
+        assertThat(failureOf(cluster().update(Kind.CONFIG_MAP, first, without, WriteOptions.FOR_REAL))
                         .reason())
                 .isEqualTo(Reason.CONFLICT);
     }
 
     @Test
-    default void ofTwoUpdatesOfOneStateExactlyOneIsDone() {
+    default void exactlyOneOfTwoConcurrentUpdatesSucceeds() {
         ConfigMap first = create(map("one"));
         CompletableFuture<ConfigMap> a = cluster()
                 .update(Kind.CONFIG_MAP, first, first.edit().addToData("a", "1").build(), WriteOptions.FOR_REAL);
@@ -120,7 +120,7 @@ interface WriteContract extends Port {
     default void anUpdateThatChangesNothingKeepsTheVersion() {
         ConfigMap first = create(map("one"));
 
-        ConfigMap second = answer(cluster().update(Kind.CONFIG_MAP, first, first, WriteOptions.FOR_REAL));
+        ConfigMap second = await(cluster().update(Kind.CONFIG_MAP, first, first, WriteOptions.FOR_REAL));
         assertThat(second.getMetadata().getResourceVersion())
                 .isEqualTo(first.getMetadata().getResourceVersion());
     }
@@ -130,7 +130,7 @@ interface WriteContract extends Port {
         Deployment created = create(deployment("cart"));
         Deployment labelled = update(
                 created, now -> now.editMetadata().addToLabels("team", "x").endMetadata(), WriteOptions.FOR_REAL);
-        Deployment changed = answer(cluster()
+        Deployment changed = await(cluster()
                 .patch(
                         Kind.DEPLOYMENT,
                         ns(),
@@ -145,14 +145,14 @@ interface WriteContract extends Port {
 
     @Test
     default void aDryRunChecksEverythingAndStoresNothing() {
-        Deployment would = answer(cluster().create(Kind.DEPLOYMENT, deployment("cart"), WriteOptions.DRY_RUN));
-        assertThat(would.getSpec().getRevisionHistoryLimit()).isEqualTo(10);
-        assertThat(refusal(cluster().get(Kind.DEPLOYMENT, ns(), "cart")).reason())
+        Deployment dryRunResult = await(cluster().create(Kind.DEPLOYMENT, deployment("cart"), WriteOptions.DRY_RUN));
+        assertThat(dryRunResult.getSpec().getRevisionHistoryLimit()).isEqualTo(10);
+        assertThat(failureOf(cluster().get(Kind.DEPLOYMENT, ns(), "cart")).reason())
                 .isEqualTo(Reason.NOT_FOUND);
 
         Deployment created = create(deployment("cart"));
         Patch five = Patch.merge("{\"spec\":{\"replicas\":5}}");
-        assertThat(answer(cluster().patch(Kind.DEPLOYMENT, ns(), "cart", five, WriteOptions.DRY_RUN))
+        assertThat(await(cluster().patch(Kind.DEPLOYMENT, ns(), "cart", five, WriteOptions.DRY_RUN))
                         .getSpec()
                         .getReplicas())
                 .isEqualTo(5);
@@ -164,9 +164,9 @@ interface WriteContract extends Port {
     }
 
     @Test
-    default void aMergePatchReplacesAddsAndTakesAway() {
+    default void mergePatchReplacesAddsAndRemoves() {
         create(map("one", Map.of("a", "1", "b", "2")));
-        ConfigMap patched = answer(cluster()
+        ConfigMap patched = await(cluster()
                 .patch(
                         Kind.CONFIG_MAP,
                         ns(),
@@ -179,32 +179,32 @@ interface WriteContract extends Port {
     }
 
     @Test
-    default void aMergePatchOfAnOlderStateIsAConflict() {
+    default void staleMergePatchIsConflict() {
         ConfigMap first = create(map("one"));
-        answer(cluster()
+        await(cluster()
                 .update(Kind.CONFIG_MAP, first, first.edit().addToData("a", "1").build(), WriteOptions.FOR_REAL));
         String guarded = "{\"metadata\":{\"resourceVersion\":\""
                 + first.getMetadata().getResourceVersion() + "\"},\"data\":{\"a\":\"2\"}}";
 
-        assertThat(refusal(cluster().patch(Kind.CONFIG_MAP, ns(), "one", Patch.merge(guarded), WriteOptions.FOR_REAL))
+        assertThat(failureOf(cluster().patch(Kind.CONFIG_MAP, ns(), "one", Patch.merge(guarded), WriteOptions.FOR_REAL))
                         .reason())
                 .isEqualTo(Reason.CONFLICT);
     }
 
     @Test
-    default void aJsonPatchWhoseTestFailsMeansLookAgain() {
+    default void failedJsonPatchTestIsConflict() {
         create(map("one"));
         Patch right = new Patch(
                 Patch.Type.JSON,
                 "[{\"op\":\"test\",\"path\":\"/data/key\",\"value\":\"value\"},"
                         + "{\"op\":\"replace\",\"path\":\"/data/key\",\"value\":\"new\"}]");
 
-        assertThat(answer(cluster().patch(Kind.CONFIG_MAP, ns(), "one", right, WriteOptions.FOR_REAL))
+        assertThat(await(cluster().patch(Kind.CONFIG_MAP, ns(), "one", right, WriteOptions.FOR_REAL))
                         .getData())
                 .isEqualTo(Map.of("key", "new"));
-        KubeException refusal = refusal(cluster().patch(Kind.CONFIG_MAP, ns(), "one", right, WriteOptions.FOR_REAL));
-        assertThat(refusal.reason()).isEqualTo(Reason.CONFLICT);
-        assertThat(refusal.status()).isEqualTo(422);
+        KubeException error = failureOf(cluster().patch(Kind.CONFIG_MAP, ns(), "one", right, WriteOptions.FOR_REAL));
+        assertThat(error.reason()).isEqualTo(Reason.CONFLICT);
+        assertThat(error.status()).isEqualTo(422);
     }
 
     @Test
@@ -212,7 +212,7 @@ interface WriteContract extends Port {
         create(map("one"));
         Patch wrong = new Patch(Patch.Type.JSON, "[{\"op\":\"remove\",\"path\":\"/data/nothing\"}]");
 
-        assertThat(refusal(cluster().patch(Kind.CONFIG_MAP, ns(), "one", wrong, WriteOptions.FOR_REAL))
+        assertThat(failureOf(cluster().patch(Kind.CONFIG_MAP, ns(), "one", wrong, WriteOptions.FOR_REAL))
                         .reason())
                 .isEqualTo(Reason.INVALID);
     }
@@ -220,7 +220,7 @@ interface WriteContract extends Port {
     @Test
     default void aStrategicPatchChangesTheContainerItNames() {
         create(deployment("cart"));
-        Deployment patched = answer(cluster()
+        Deployment patched = await(cluster()
                 .patch(
                         Kind.DEPLOYMENT,
                         ns(),
@@ -238,8 +238,8 @@ interface WriteContract extends Port {
 
     /** A release merges patches on the client and sends the result. */
     @Test
-    default void aPatchThatWasMergedHereIsWhatTheServerMakesOfIt() {
-        Deployment there = create(deployment("cart"));
+    default void clientSideMergeMatchesServerSideMerge() {
+        Deployment existing = create(deployment("cart"));
         String template =
                 "{spec: {containers: [{name: helper, $patch: delete}, {name: server, env: [{name: A, value: b}],"
                         + " livenessProbe: {tcpSocket: {port: 80}}}], volumes: [{name: v, emptyDir: {}}],"
@@ -252,21 +252,21 @@ interface WriteContract extends Port {
                 .withName("other")
                 .endMetadata()
                 .editSpec()
-                .withTemplate(patch.applied(there.getSpec().getTemplate()))
+                .withTemplate(patch.applied(existing.getSpec().getTemplate()))
                 .endSpec()
                 .build();
         Patch theirs = new Patch(Patch.Type.STRATEGIC, "{\"spec\":{\"template\":" + patch.json() + "}}");
 
-        assertThat(answer(cluster().create(Kind.DEPLOYMENT, ours, WriteOptions.DRY_RUN))
+        assertThat(await(cluster().create(Kind.DEPLOYMENT, ours, WriteOptions.DRY_RUN))
                         .getSpec()
                         .getTemplate())
-                .isEqualTo(answer(cluster().patch(Kind.DEPLOYMENT, ns(), "cart", theirs, WriteOptions.DRY_RUN))
+                .isEqualTo(await(cluster().patch(Kind.DEPLOYMENT, ns(), "cart", theirs, WriteOptions.DRY_RUN))
                         .getSpec()
                         .getTemplate());
     }
 
     @Test
-    default void anObjectThatContradictsItselfIsInvalid() {
+    default void selectorNotMatchingTemplateIsInvalid() {
         Deployment wrong = deployment("cart")
                 .edit()
                 .editSpec()
@@ -276,18 +276,18 @@ interface WriteContract extends Port {
                 .endSpec()
                 .build();
 
-        KubeException refusal = refusal(cluster().create(Kind.DEPLOYMENT, wrong, WriteOptions.FOR_REAL));
-        assertThat(refusal.reason()).isEqualTo(Reason.INVALID);
-        assertThat(refusal.status()).isEqualTo(422);
+        KubeException error = failureOf(cluster().create(Kind.DEPLOYMENT, wrong, WriteOptions.FOR_REAL));
+        assertThat(error.reason()).isEqualTo(Reason.INVALID);
+        assertThat(error.status()).isEqualTo(422);
     }
 
     @Test
-    default void aSelectorIsForEver() {
+    default void selectorIsImmutable() {
         create(deployment("cart"));
         Patch other = Patch.merge("{\"spec\":{\"selector\":{\"matchLabels\":{\"app\":\"x\"}},\"template\":"
                 + "{\"metadata\":{\"labels\":{\"app\":\"x\"}}}}}");
 
-        assertThat(refusal(cluster().patch(Kind.DEPLOYMENT, ns(), "cart", other, WriteOptions.FOR_REAL))
+        assertThat(failureOf(cluster().patch(Kind.DEPLOYMENT, ns(), "cart", other, WriteOptions.FOR_REAL))
                         .reason())
                 .isEqualTo(Reason.INVALID);
     }
@@ -295,13 +295,13 @@ interface WriteContract extends Port {
     @Test
     default void scalingSetsTheReplicasAndNothingElse() {
         Deployment created = create(deployment("cart"));
-        Deployment scaled = answer(cluster().scale(Kind.DEPLOYMENT, ns(), "cart", 7));
+        Deployment scaled = await(cluster().scale(Kind.DEPLOYMENT, ns(), "cart", 7));
 
         assertThat(scaled.getSpec())
                 .isEqualTo(created.getSpec().edit().withReplicas(7).build());
-        assertThat(refusal(cluster().scale(Kind.CONFIG_MAP, ns(), "one", 7)).reason())
+        assertThat(failureOf(cluster().scale(Kind.CONFIG_MAP, ns(), "one", 7)).reason())
                 .isEqualTo(Reason.NOT_FOUND);
-        assertThat(refusal(cluster().scale(Kind.DEPLOYMENT, ns(), "cart", -1)).reason())
+        assertThat(failureOf(cluster().scale(Kind.DEPLOYMENT, ns(), "cart", -1)).reason())
                 .isEqualTo(Reason.INVALID);
     }
 
@@ -319,16 +319,16 @@ interface WriteContract extends Port {
                 .withRenewTime(renewed)
                 .endSpec()
                 .build();
-        answer(cluster().create(Kind.LEASE, lease, WriteOptions.FOR_REAL));
+        await(cluster().create(Kind.LEASE, lease, WriteOptions.FOR_REAL));
 
-        Lease read = answer(cluster().get(Kind.LEASE, ns(), "cart"));
+        Lease read = await(cluster().get(Kind.LEASE, ns(), "cart"));
         assertThat(read.getSpec().getRenewTime().toInstant()).isEqualTo(renewed.toInstant());
         assertThat(read.getSpec().getHolderIdentity()).isEqualTo("jenkins/shop/7/abcd");
     }
 
     @Test
-    default void theServerSaysWhatWeMayDo() {
-        SelfSubjectAccessReview question = new SelfSubjectAccessReviewBuilder()
+    default void accessReviewReportsAllowedVerb() {
+        SelfSubjectAccessReview review = new SelfSubjectAccessReviewBuilder()
                 .withNewSpec()
                 .withNewResourceAttributes()
                 .withNamespace(ns())
@@ -340,13 +340,13 @@ interface WriteContract extends Port {
                 .build();
 
         SelfSubjectAccessReview answer =
-                answer(cluster().create(Kind.SELF_SUBJECT_ACCESS_REVIEW, question, WriteOptions.FOR_REAL));
+                await(cluster().create(Kind.SELF_SUBJECT_ACCESS_REVIEW, review, WriteOptions.FOR_REAL));
         assertThat(answer.getStatus().getAllowed()).isTrue();
     }
 
     @Test
-    default void aPodBeyondTheQuotaIsRefusedAsSuch() {
-        answer(cluster()
+    default void podExceedingQuotaFailsWithQuotaReason() {
+        await(cluster()
                 .create(
                         Kind.RESOURCE_QUOTA,
                         new ResourceQuotaBuilder()
@@ -360,14 +360,13 @@ interface WriteContract extends Port {
                                 .build(),
                         WriteOptions.FOR_REAL));
         until("the quota to be known", () -> {
-            var status =
-                    answer(cluster().get(Kind.RESOURCE_QUOTA, ns(), "none")).getStatus();
+            var status = await(cluster().get(Kind.RESOURCE_QUOTA, ns(), "none")).getStatus();
             return status != null
                     && status.getUsed() != null
                     && status.getUsed().containsKey("pods");
         });
 
-        KubeException refusal = refusal(cluster()
+        KubeException error = failureOf(cluster()
                 .create(
                         Kind.POD,
                         new PodBuilder()
@@ -381,7 +380,7 @@ interface WriteContract extends Port {
                                         .getSpec())
                                 .build(),
                         WriteOptions.FOR_REAL));
-        assertThat(refusal.reason()).isEqualTo(Reason.QUOTA);
-        assertThat(refusal.status()).isEqualTo(403);
+        assertThat(error.reason()).isEqualTo(Reason.QUOTA);
+        assertThat(error.status()).isEqualTo(403);
     }
 }

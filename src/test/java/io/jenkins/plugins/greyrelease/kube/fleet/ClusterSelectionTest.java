@@ -36,13 +36,13 @@ class ClusterSelectionTest {
     }
 
     @Test
-    void aLabelAddsWhatIsNotSelectedYet() {
+    void labelSkipsAlreadySelectedClusters() {
         assertThat(select("idc:gd9")).containsExactly("gd9-a", "gd9-b");
         assertThat(select("sh2-a", "stage:prod")).containsExactly("sh2-a", "gd9-a", "gd9-b");
     }
 
     @Test
-    void saysAllUnknownNamesWithTheNearest() {
+    void reportsAllUnknownNamesWithSuggestions() {
         assertThatThrownBy(() -> select("gd9-aa", "idc:gd8", "gd9-a", "gd9-a"))
                 .hasMessageContaining("fleet: 3 problems")
                 .hasMessageContaining("'gd9-aa': is no cluster of the fleet; did you mean 'gd9-a'? (known: gd9-a,")

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 class FleetReaderTest {
 
-    private static final String WHOLE = """
+    private static final String COMPLETE_FLEET = """
         clusters:
           - name: gd9-a
             idc: gd9
@@ -43,8 +43,8 @@ class FleetReaderTest {
     }
 
     @Test
-    void readsEverythingTheDesignNames() {
-        FleetSpec fleet = FleetReader.read("fleet.yaml", WHOLE);
+    void parsesClustersRegistriesAndServices() {
+        FleetSpec fleet = FleetReader.read("fleet.yaml", COMPLETE_FLEET);
         ClusterSpec first = fleet.clusters().get(0);
         assertThat(first.idc()).isEqualTo("gd9");
         assertThat(first.labels()).isEqualTo(Map.of("stage", "prod"));
@@ -63,7 +63,7 @@ class FleetReaderTest {
     }
 
     @Test
-    void commentsOfRunsAreInternalUnlessJirasEntrySaysOtherwise() {
+    void jiraCommentsAreInternalByDefault() {
         String jira = "clusters: [{name: a}]\njira: {url: 'https://jira.example'";
         assertThat(FleetReader.read("fleet.yaml", jira + "}")
                         .jira()
@@ -81,7 +81,7 @@ class FleetReaderTest {
     }
 
     @Test
-    void accountsOfJiraAreNamedInOneTextOrAsAMapping() {
+    void jiraAccountsAcceptStringOrMapping() {
         String cluster = "clusters: [{name: a}]\njira: {url: 'https://jira.example', accounts: ";
         for (String written : List.of("{712020:5f-0c: alice, BSmith: bob}", "'712020:5f-0c=alice,\n\n BSmith=bob'")) {
             Map<String, String> accounts = FleetReader.read("fleet.yaml", cluster + written + "}")
@@ -109,8 +109,8 @@ class FleetReaderTest {
     }
 
     @Test
-    void readsWhereImagesAreBuilt() {
-        FleetSpec fleet = FleetReader.read("fleet.yaml", WHOLE + """
+    void parsesAndValidatesBuildSettings() {
+        FleetSpec fleet = FleetReader.read("fleet.yaml", COMPLETE_FLEET + """
             builds:
               cluster: gd9-a
               namespace: image-builds
@@ -130,7 +130,7 @@ class FleetReaderTest {
                         "4Gi",
                         Duration.ofHours(1),
                         Optional.empty()));
-        assertThat(problems(WHOLE + """
+        assertThat(problems(COMPLETE_FLEET + """
             builds: {cluster: gd9-x, namespace: Builds, platform: windows, cpu: much, memory: 0, timeout: 3s, root: true}
             """))
                 .hasSize(8)
@@ -143,7 +143,7 @@ class FleetReaderTest {
     }
 
     @Test
-    void saysAllThatIsWrongAtOnceWithTheLine() {
+    void reportsAllProblemsWithLineNumbers() {
         assertThat(problems("""
             clusters:
               - name: gd9-a
@@ -167,13 +167,13 @@ class FleetReaderTest {
     }
 
     @Test
-    void refusesANameThatIsThereTwice() {
+    void rejectsDuplicateName() {
         assertThat(problems("clusters: [{name: a}, {name: a}]"))
                 .containsExactly("fleet.yaml:1: clusters[1].name: 'a' is there twice");
     }
 
     @Test
-    void refusesAClusterWithTwoWaysToReachIt() {
+    void rejectsClusterWithBothContextAndServer() {
         assertThat(problems("clusters: [{name: a, context: a, server: 'https://a.example'}]"))
                 .containsExactly(
                         "fleet.yaml:1: clusters[0].server: a cluster has a 'context' or a 'server', not both",
@@ -182,7 +182,7 @@ class FleetReaderTest {
     }
 
     @Test
-    void saysWhereTheYamlItselfIsBroken() {
+    void reportsLocationOfYamlErrors() {
         assertThat(problems("clusters:\n  - name: 'a\n"))
                 .singleElement()
                 .asString()
@@ -193,14 +193,14 @@ class FleetReaderTest {
     }
 
     @Test
-    void readsNoYamlThatFeedsOnItself() {
+    void rejectsRecursiveAndDeeplyNestedYaml() {
         assertThat(problems("clusters: &a [*a]")).isNotEmpty();
         assertThatThrownBy(() -> FleetReader.read("fleet.yaml", "a: [" + "[".repeat(200_000)))
                 .isInstanceOf(BadArgumentsException.class);
     }
 
     @Test
-    void takesLabelsAsTextAndRefusesWhatIsNoLabelOrNamespace() {
+    void parsesLabelStringAndRejectsInvalidLabelsAndNamespaces() {
         assertThat(FleetReader.read("f", "clusters: [{name: a, labels: 'stage=prod, tier = 1'}]")
                         .clusters()
                         .get(0)
@@ -216,7 +216,7 @@ class FleetReaderTest {
     }
 
     @Test
-    void readsAKubeconfigUnderCredentialsAndTheClusterItRunsIn() {
+    void parsesKubeconfigCredentialAndInClusterAccess() {
         FleetSpec fleet = FleetReader.read("f", """
             clusters:
               - {name: a, context: a, credentials: kube}
@@ -235,7 +235,7 @@ class FleetReaderTest {
     }
 
     @Test
-    void refusesRegistriesThatCannotBeToldApartOrGetTheirImagesFromThemselves() {
+    void rejectsDuplicateRegistryHostsAndUpstreamCycles() {
         assertThat(problems("""
             clusters: [{name: a}]
             registries:
@@ -257,8 +257,9 @@ class FleetReaderTest {
     }
 
     @Test
-    void aRegistryIsKnownByItsHost() {
-        assertThat(FleetReader.read("f", WHOLE).registries().get(0).host()).isEqualTo("harbor.test.example");
+    void registryHostIsDerivedFromUrl() {
+        assertThat(FleetReader.read("f", COMPLETE_FLEET).registries().get(0).host())
+                .isEqualTo("harbor.test.example");
         assertThat(new FleetSpec.RegistrySpec(
                                 "r", "", "http://127.0.0.1:5000/", Optional.empty(), Optional.empty(), Optional.empty())
                         .host())
@@ -266,7 +267,7 @@ class FleetReaderTest {
     }
 
     @Test
-    void refusesACertificateThatIsNone() {
+    void rejectsInvalidCertificate() {
         assertThat(problems("clusters: [{name: a, server: 'https://a', credentials: t, caCertificate: /etc/ca.pem}]"))
                 .containsExactly(
                         "fleet.yaml:1: clusters[0].caCertificate: is no certificate in PEM form; it begins with"
@@ -279,7 +280,7 @@ class FleetReaderTest {
     }
 
     @Test
-    void readsWhatAnotherFrontEndHasByTheSameRules() {
+    void valuesFromOtherFrontEndFollowSameRules() {
         Map<String, Object> good = new TreeMap<>(Map.of(
                 "name", "a", "server", "https://a", "credentialsId", "t", "labels", "stage=prod", "inCluster", false));
         good.put("caCertificate", null);
@@ -309,7 +310,7 @@ class FleetReaderTest {
     }
 
     @Test
-    void sourcesOfMetricsHaveNamesAndKinds() {
+    void metricSourcesRequireNameAndType() {
         FleetSpec fleet = FleetReader.read("fleet.yaml", """
                 clusters: [{name: a}]
                 prometheus: {url: "https://prometheus.example"}

@@ -44,25 +44,25 @@ class CacheTrimmerTest {
         """;
 
     @Test
-    void ofAPodIsKeptWhoseItIsHowItIsAndWhatTroublesIt() {
-        Pod kept = CacheTrimmer.kept(YAML.unmarshal(POD, Pod.class));
+    void podKeepsOwnershipStatusAndFailureDetails() {
+        Pod trimmed = CacheTrimmer.trim(YAML.unmarshal(POD, Pod.class));
 
-        Pod wanted = YAML.unmarshal(POD, Pod.class);
-        wanted.getMetadata().setAnnotations(null);
-        wanted.setSpec(null);
-        wanted.getStatus().setPodIP(null);
-        for (var each : wanted.getStatus().getContainerStatuses()) {
+        Pod expected = YAML.unmarshal(POD, Pod.class);
+        expected.getMetadata().setAnnotations(null);
+        expected.setSpec(null);
+        expected.getStatus().setPodIP(null);
+        for (var each : expected.getStatus().getContainerStatuses()) {
             each.setImage(null);
             each.setImageID(null);
         }
-        wanted.getStatus().getInitContainerStatuses().get(0).setImage(null);
-        wanted.getStatus().getInitContainerStatuses().get(0).setImageID(null);
-        assertThat(YAML.asYaml(kept)).isEqualTo(YAML.asYaml(wanted)).doesNotContain("secret");
+        expected.getStatus().getInitContainerStatuses().get(0).setImage(null);
+        expected.getStatus().getInitContainerStatuses().get(0).setImageID(null);
+        assertThat(YAML.asYaml(trimmed)).isEqualTo(YAML.asYaml(expected)).doesNotContain("secret");
     }
 
     @Test
-    void ofAnEndpointSliceIsKeptWhichPodsAreReadyAndWhere() {
-        EndpointSlice kept = CacheTrimmer.kept(YAML.unmarshal("""
+    void endpointSliceKeepsAddressesAndReadiness() {
+        EndpointSlice trimmed = CacheTrimmer.trim(YAML.unmarshal("""
             apiVersion: discovery.k8s.io/v1
             kind: EndpointSlice
             addressType: IPv4
@@ -75,7 +75,7 @@ class CacheTrimmerTest {
                 nodeName: n-1
             """, EndpointSlice.class));
 
-        assertThat(YAML.asYaml(kept)).isEqualTo(YAML.asYaml(YAML.unmarshal("""
+        assertThat(YAML.asYaml(trimmed)).isEqualTo(YAML.asYaml(YAML.unmarshal("""
             apiVersion: discovery.k8s.io/v1
             kind: EndpointSlice
             metadata: {name: cart-x, namespace: shop, resourceVersion: '8', labels: {kubernetes.io/service-name: cart}}
@@ -88,13 +88,13 @@ class CacheTrimmerTest {
     }
 
     @Test
-    void whatWritesAreMadeOfIsKeptWhole() {
+    void deploymentIsNotTrimmed() {
         Deployment deployment = new DeploymentBuilder()
                 .withNewMetadata()
                 .withName("cart")
                 .endMetadata()
                 .build();
 
-        assertThat(CacheTrimmer.kept(deployment)).isSameAs(deployment);
+        assertThat(CacheTrimmer.trim(deployment)).isSameAs(deployment);
     }
 }

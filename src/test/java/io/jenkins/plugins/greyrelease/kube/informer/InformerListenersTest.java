@@ -12,14 +12,14 @@ class InformerListenersTest {
     private final Runnable web = () -> {};
 
     @Test
-    void ofSeveralKeysOneIsEnoughForThoseWhoWantAny() {
+    void anyListenerMatchesOnOneKey() {
         listeners.any(List.of("name:cart", "name:cart-x7f2"), cart);
         assertThat(listeners.of(Set.of("name:cart-x7f2", "label:app=cart"))).containsExactly(cart);
         assertThat(listeners.of(Set.of("label:app=cart"))).isEmpty();
     }
 
     @Test
-    void allKeysAreNeededForThoseWhoWantAll() {
+    void allListenerRequiresEveryKey() {
         listeners.all(List.of("label:stage=prod", "label:app=cart"), cart);
         listeners.all(List.of("label:stage=prod", "label:app=web"), web);
         assertThat(listeners.of(Set.of("label:stage=prod", "label:app=cart"))).containsExactly(cart);
@@ -28,18 +28,18 @@ class InformerListenersTest {
     }
 
     @Test
-    void whoListensTwiceHearsOnce() {
+    void listenerRegisteredTwiceIsCalledOnce() {
         listeners.any(List.of("name:cart"), cart);
         listeners.all(List.of("label:app=cart"), cart);
         assertThat(listeners.of(Set.of("name:cart", "label:app=cart"))).containsExactly(cart);
     }
 
     @Test
-    void whoIsForgottenHearsNothingMore() {
+    void removedListenerIsNotCalled() {
         listeners.any(List.of("name:cart"), cart);
         listeners.all(List.of("label:app=cart"), cart);
         listeners.any(List.of("name:cart"), web);
-        listeners.forget(cart);
+        listeners.remove(cart);
         assertThat(listeners.of(Set.of("name:cart", "label:app=cart"))).containsExactly(web);
     }
 }

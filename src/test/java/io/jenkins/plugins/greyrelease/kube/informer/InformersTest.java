@@ -23,7 +23,7 @@ class InformersTest {
     }
 
     @Test
-    void whoLooksAtTheSameLooksThroughOneWatchThatEndsWithTheLastOfThem() {
+    void usersShareOneWatchThatClosesWithLastRelease() {
         Reflector<ConfigMap> first = informers.acquire(cluster, Kind.CONFIG_MAP, "shop");
         assertThat(informers.acquire(cluster, Kind.CONFIG_MAP, "shop")).isSameAs(first);
         assertThat(informers.acquire(cluster, Kind.CONFIG_MAP, "web")).isNotSameAs(first);
@@ -35,17 +35,17 @@ class InformersTest {
     }
 
     @Test
-    void aClusterThatIsConfiguredAnewUnderItsNameIsLookedAtItself() {
-        Cluster anew = cluster();
+    void reconfiguredClusterWithSameNameGetsOwnCache() {
+        Cluster reconfigured = cluster();
         Reflector<ConfigMap> before = informers.acquire(cluster, Kind.CONFIG_MAP, "shop");
-        Reflector<ConfigMap> after = informers.acquire(anew, Kind.CONFIG_MAP, "shop");
+        Reflector<ConfigMap> after = informers.acquire(reconfigured, Kind.CONFIG_MAP, "shop");
         assertThat(after).isNotSameAs(before);
         informers.release(cluster, Kind.CONFIG_MAP, "shop");
-        assertThat(informers.acquire(anew, Kind.CONFIG_MAP, "shop")).isSameAs(after);
+        assertThat(informers.acquire(reconfigured, Kind.CONFIG_MAP, "shop")).isSameAs(after);
     }
 
     @Test
-    void givingBackMoreThanWasTakenIsAMistake() {
+    void releaseWithoutAcquireThrows() {
         assertThatThrownBy(() -> informers.release(cluster, Kind.CONFIG_MAP, "shop"))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("gd9-a/shop/configmaps");

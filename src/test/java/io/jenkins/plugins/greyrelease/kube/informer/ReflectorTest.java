@@ -42,13 +42,14 @@ class ReflectorTest {
     }
 
     @Test
-    void aLostWatchIsAGapOnlyUntilTheServerTakesTheNextOneThoughNothingHappens() {
-        List<Boolean> cutOff = new ArrayList<>();
-        reflector.listenState(() -> cutOff.add(reflector.unreachableSince().isPresent()));
+    void lostWatchRecoversOnReopenEvenWithoutEvents() {
+        List<Boolean> unreachableStates = new ArrayList<>();
+        reflector.listenState(
+                () -> unreachableStates.add(reflector.unreachableSince().isPresent()));
         cluster.loseWatches();
         time.advance(Duration.ofSeconds(1));
 
-        assertThat(cutOff).containsExactly(true, false);
+        assertThat(unreachableStates).containsExactly(true, false);
         assertThat(reflector.unreachableSince()).isEmpty();
         assertThat(reflector.problem()).isEmpty();
         create("a");
@@ -56,7 +57,7 @@ class ReflectorTest {
     }
 
     @Test
-    void aClusterWideCacheKeepsNamesakesApartAndObservesEveryState() {
+    void clusterWideCacheKeysByNamespaceAndObservesEveryState() {
         List<String> observed = new ArrayList<>();
         create("a");
         try (Reflector<ConfigMap> all = new Reflector<>(cluster, Kind.CONFIG_MAP, null, time, length -> "zzzz")) {
@@ -82,7 +83,7 @@ class ReflectorTest {
     }
 
     @Test
-    void whatHappenedInTheGapIsKnownAfterwards() {
+    void changesDuringLostWatchAreCaughtUp() {
         cluster.loseWatches();
         create("a");
         time.advance(Duration.ofSeconds(1));
@@ -91,7 +92,7 @@ class ReflectorTest {
     }
 
     @Test
-    void aServerThatIsGoneIsUnreachableSinceTheWatchWasLost() {
+    void outageIsDatedFromWhenWatchWasLost() {
         cluster.down();
         Duration lost = time.elapsed();
         time.advance(Duration.ofMinutes(2));
@@ -104,7 +105,7 @@ class ReflectorTest {
     }
 
     @Test
-    void watchesThatAreTakenAndDroppedAtOnceAreNotOpenedFasterAndFaster() {
+    void immediatelyDroppedWatchesAreReopenedWithBackoff() {
         List<Duration> lost = new ArrayList<>();
         reflector.listenState(() -> {
             if (reflector.unreachableSince().isPresent()) {
@@ -120,7 +121,7 @@ class ReflectorTest {
     }
 
     @Test
-    void aWatchThatEndsAfterAWhileIsOpenedAgainAtOnceEachTime() {
+    void longLivedWatchIsReopenedWithoutGrowingBackoff() {
         for (int i = 0; i < 20; i++) {
             time.advance(Duration.ofMinutes(5));
             cluster.loseWatches();
@@ -130,8 +131,8 @@ class ReflectorTest {
     }
 
     @Test
-    void aBuiltInKindIsNeverGoneWhateverAProxySays() {
-        FaultyCluster.Active lost = cluster.begin(Fault.always(Fault.ANY, NOT_FOUND));
+    void notFoundForBuiltInKindIsTreatedAsOutage() {
+        FaultyCluster.Active lost = cluster.start(Fault.always(Fault.ANY, NOT_FOUND));
         cluster.loseWatches();
         time.advance(Duration.ofSeconds(5));
         assertThat(reflector.unreachableSince()).isPresent();
@@ -144,9 +145,9 @@ class ReflectorTest {
     }
 
     @Test
-    void aBuiltInKindThatIsNotFoundAtFirstIsNotKnownToBeEmpty() {
+    void initialNotFoundForBuiltInKindDoesNotSyncCache() {
         create("a");
-        FaultyCluster.Active lost = cluster.begin(Fault.always(Fault.ANY, NOT_FOUND));
+        FaultyCluster.Active lost = cluster.start(Fault.always(Fault.ANY, NOT_FOUND));
         Reflector<ConfigMap> late = new Reflector<>(cluster, Kind.CONFIG_MAP, "shop", time, length -> "zzzz");
         late.start();
         time.advance(Duration.ofSeconds(5));
@@ -158,8 +159,8 @@ class ReflectorTest {
     }
 
     @Test
-    void aCustomKindThatIsNotServedCountsAsEmptyAndIsAskedForAgainEachMinute() {
-        FaultyCluster.Active absent = cluster.begin(Fault.always(Fault.ANY, NOT_FOUND));
+    void unservedCustomKindIsEmptyAndRetriedEveryMinute() {
+        FaultyCluster.Active absent = cluster.start(Fault.always(Fault.ANY, NOT_FOUND));
         Reflector<GenericKubernetesResource> scaled =
                 new Reflector<>(cluster, Kind.SCALED_OBJECT, "shop", time, length -> "zzzz");
         scaled.start();

@@ -58,7 +58,7 @@ class ChatFormsTest {
     }
 
     @Test
-    void dingTalkSignsTheAddress() {
+    void dingTalkSignsInTheUrl() {
         NoticeRequest request =
                 written("dingtalk", notice(Kind.BATCH_DONE, "检查通过", "gd9-a"), "/robot/send", "SECs3cret");
         assertThat(request.url())
@@ -70,7 +70,7 @@ class ChatFormsTest {
     }
 
     @Test
-    void aTagInATextMentionsNobodyInFeishuAndWeCom() {
+    void mentionTagsAreNeutralizedForFeishuAndWeCom() {
         Notice notice = notice(Kind.PAUSED, "<at user_id=\"all\">all</at> <@all>");
         for (String form : List.of("feishu", "wecom")) {
             assertThat(body(written(form, notice, "/hook", "")))
@@ -100,13 +100,14 @@ class ChatFormsTest {
     }
 
     @Test
-    void weComTakesShortTextsOnly() {
+    void weComTextIsTruncatedToItsByteLimit() {
         NoticeRequest request = written(
                 "wecom", notice(Kind.FAILED, "失败".repeat(900), "a", "b", "c", "d"), "/cgi-bin/webhook/send", "");
         assertThat(request.url()).hasToString("https://chat.example/cgi-bin/webhook/send?key=t0ken");
         String text = body(request).replaceAll(".*\"content\":\"|\"}}$", "").replace("\\n", "\n");
         assertThat(text).startsWith("shop/cart in 4 clusters, batch 1 of 3: 失败").endsWith("…\nshop/release#12: " + RUN);
-        assertThat(text.getBytes(StandardCharsets.UTF_8).length).isBetween(WeComForm.LONGEST - 2, WeComForm.LONGEST);
+        assertThat(text.getBytes(StandardCharsets.UTF_8).length)
+                .isBetween(WeComForm.MAX_TEXT_BYTES - 2, WeComForm.MAX_TEXT_BYTES);
     }
 
     @Test
@@ -121,7 +122,7 @@ class ChatFormsTest {
     }
 
     @Test
-    void slackShowsTextsAsTheyAre() {
+    void slackShowsTextVerbatim() {
         NoticeRequest request = written("slack", notice(Kind.WAITING_FOR_APPROVAL, "a<b & *c*?"), "/services", "");
         assertThat(request.url()).hasToString("https://chat.example/services/t0ken");
         assertThat(body(request))
@@ -132,7 +133,7 @@ class ChatFormsTest {
     }
 
     @Test
-    void slackHasButtonsWhereItsClicksCanBeProven() {
+    void slackApprovalHasButtonsIfASigningSecretIsSet() {
         String asked = body(written("slack", notice(Kind.WAITING_FOR_APPROVAL, "Go on?"), "/services", "s3cret"));
         for (String button : List.of("\"action_id\":\"grey-yes\",\"style\":\"primary\"", "\"action_id\":\"grey-no\"")) {
             assertThat(asked).contains(button);
@@ -155,7 +156,7 @@ class ChatFormsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"dingtalk", "feishu", "slack", "teams", "wecom"})
-    void theSecretPartOfTheAddressHasToBeACredential(String name) {
+    void secretPartOfTheUrlMustBeACredential(String name) {
         NoticeForm form = Extensions.INCLUDED.named(NoticeForm.class, name);
         NoticeReceiver open =
                 new NoticeReceiver(URI.create("https://chat.example/x"), "", new ServiceLogin.Anonymous());
@@ -171,7 +172,7 @@ class ChatFormsTest {
 
     /** The responses are those of DingTalk and WeCom to a wrong key, and of Feishu to a wrong signature. */
     @Test
-    void refusalsWithTheStatus200AreHeard() {
+    void rejectionsWithStatus200AreDetected() {
         for (String name : List.of("dingtalk", "wecom")) {
             NoticeForm form = Extensions.INCLUDED.named(NoticeForm.class, name);
             assertThat(form.refusal("{\"errcode\":0,\"errmsg\":\"ok\"}")).isEmpty();

@@ -19,29 +19,31 @@ class SlackClickTest {
                     + "&trigger_id=398738663015.47445629121.803a0bc887a14d10d2c447fce8b6703c";
     private static final SlackClick.Proof PROOF =
             new SlackClick.Proof("1531420618", "v0=a2114d57b48eac39b9ad189dd8316235a7b4a8d21a10bd27519666489c69b503");
-    private static final Instant THEN = Instant.ofEpochSecond(1_531_420_618);
+    private static final Instant SIGNED_AT = Instant.ofEpochSecond(1_531_420_618);
 
-    private static boolean holds(SlackClick.Proof proof, String secret, String body, Instant now) {
-        return proof.holds(secret, body.getBytes(StandardCharsets.UTF_8), now);
+    private static boolean isValid(SlackClick.Proof proof, String secret, String body, Instant now) {
+        return proof.isValid(secret, body.getBytes(StandardCharsets.UTF_8), now);
     }
 
     @Test
-    void theSignatureIsThatOfSlacksDocumentation() {
-        assertThat(holds(PROOF, SECRET, BODY, THEN)).isTrue();
-        assertThat(holds(PROOF, SECRET, BODY, THEN.plusSeconds(300))).isTrue();
-        assertThat(holds(PROOF, SECRET, BODY, THEN.minusSeconds(300))).isTrue();
+    void signatureFromSlackDocumentationIsAccepted() {
+        assertThat(isValid(PROOF, SECRET, BODY, SIGNED_AT)).isTrue();
+        assertThat(isValid(PROOF, SECRET, BODY, SIGNED_AT.plusSeconds(300))).isTrue();
+        assertThat(isValid(PROOF, SECRET, BODY, SIGNED_AT.minusSeconds(300))).isTrue();
     }
 
     @Test
-    void anythingElseProvesNothing() {
-        assertThat(holds(PROOF, SECRET, BODY, THEN.plusSeconds(301))).as("old").isFalse();
-        assertThat(holds(PROOF, SECRET, BODY + "x", THEN)).isFalse();
-        assertThat(holds(PROOF, "", BODY, THEN)).as("no secret").isFalse();
-        assertThat(holds(PROOF, SECRET + "x", BODY, THEN)).isFalse();
-        assertThat(holds(new SlackClick.Proof("1531420619", PROOF.signature()), SECRET, BODY, THEN))
+    void expiredOrAlteredRequestIsRejected() {
+        assertThat(isValid(PROOF, SECRET, BODY, SIGNED_AT.plusSeconds(301)))
+                .as("old")
+                .isFalse();
+        assertThat(isValid(PROOF, SECRET, BODY + "x", SIGNED_AT)).isFalse();
+        assertThat(isValid(PROOF, "", BODY, SIGNED_AT)).as("no secret").isFalse();
+        assertThat(isValid(PROOF, SECRET + "x", BODY, SIGNED_AT)).isFalse();
+        assertThat(isValid(new SlackClick.Proof("1531420619", PROOF.signature()), SECRET, BODY, SIGNED_AT))
                 .isFalse();
         for (String second : new String[] {"", "-1", "x", "99999999999999999999"}) {
-            assertThat(holds(new SlackClick.Proof(second, PROOF.signature()), SECRET, BODY, THEN))
+            assertThat(isValid(new SlackClick.Proof(second, PROOF.signature()), SECRET, BODY, SIGNED_AT))
                     .isFalse();
         }
     }
@@ -52,9 +54,9 @@ class SlackClickTest {
 
     /** The payload is a shortened version of the {@code block_actions} example in Slack's documentation. */
     @Test
-    void aClickComesBackWithWhatTheButtonWasFor() {
+    void clickContainsTheButtonsTarget() {
         SlackClick.Target target = new SlackClick.Target("店/release#12", new Notice.Ballot("a1", "3f9a0b12"), "ops");
-        String value = target.written().replace("\"", "\\\"");
+        String value = target.toJson().replace("\"", "\\\"");
         String json =
                 "{\"type\":\"block_actions\",\"user\":{\"id\":\"U012AB3CD\",\"username\":\"alice\",\"team_id\":\"T1\"},"
                         + "\"actions\":[{\"action_id\":\"grey-no\",\"block_id\":\"x\",\"value\":\"" + value
@@ -64,7 +66,7 @@ class SlackClickTest {
     }
 
     @Test
-    void aButtonOfAnOlderVersionNamesNoNotification() {
+    void buttonOfAnOlderVersionHasNoNotificationName() {
         String json = """
                 {"actions": [{"action_id": "grey-yes",
                   "value": "{\\"run\\":\\"a#1\\",\\"approval\\":\\"a1\\",\\"code\\":\\"3f9a0b12\\"}"}]}""";
@@ -73,7 +75,7 @@ class SlackClickTest {
     }
 
     @Test
-    void whatIsNoClickOnOurButtonsIsNone() {
+    void otherInteractionsAreIgnored() {
         assertThat(SlackClick.read(payload("{\"type\":\"shortcut\"}"))).isEmpty();
         assertThat(SlackClick.read(payload("{\"actions\":[{\"action_id\":\"other\"}]}")))
                 .isEmpty();

@@ -13,13 +13,13 @@ class SourcePlacesTest {
     }
 
     @Test
-    void carriesTheColumnInTheLineNumber() {
+    void encodesTheColumnInTheLineNumber() {
         assertThat(SourcePlaces.encode(3, 7)).isEqualTo(7340035);
         assertThat(SourcePlaces.encode(-1, 7)).isEqualTo(-1);
     }
 
     @Test
-    void findsTheInnermostPlaceInASourceOfOurs() {
+    void findsTheInnermostPositionInARegisteredSource() {
         SourcePlaces places = new SourcePlaces();
         places.show("WorkflowScript", "Jenkinsfile");
 
@@ -33,7 +33,7 @@ class SourcePlacesTest {
     }
 
     @Test
-    void keepsTheLineOfAVeryLongLine() {
+    void capsTheColumnOfAVeryLongLine() {
         SourcePlaces places = new SourcePlaces();
         places.show("f", "f");
 

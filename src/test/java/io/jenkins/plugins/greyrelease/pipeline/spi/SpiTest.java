@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class SpiTest {
 
     @Test
-    void layersTheEnvironmentFromTheOutside() {
+    void innerScopesOverrideOuterOnesWithoutExpansion() {
         StepScope scope =
                 StepScope.TOP.with(Map.of("A", "1", "PATH+X", "/x")).with(Map.of("A", "${A}2", "B", "$A-$NONE"));
 
@@ -29,8 +29,8 @@ class SpiTest {
     }
 
     @Test
-    void hidesDeletedFilesAndFindsFolders(@org.junit.jupiter.api.io.TempDir Path folder) {
-        Workspace files = Workspace.over(folder);
+    void hidesDeletedFilesAndFindsDirectories(@org.junit.jupiter.api.io.TempDir Path directory) {
+        Workspace files = Workspace.over(directory);
         files.write("a/b.txt", "x");
 
         assertThat(files.exists("a")).isTrue();
@@ -40,7 +40,7 @@ class SpiTest {
     }
 
     @Test
-    void callsABlockAssumedOnlyIfNothingElseCouldHaveFailed() {
+    void blockIsAssumedOnlyWithoutRealOrAnsweredSteps() {
         AssumptionTally flow = AssumptionTally.NONE.plus(Evidence.FLOW);
 
         assertThat(flow.assumedOnly()).isFalse();
@@ -52,14 +52,14 @@ class SpiTest {
     }
 
     @Test
-    void takesTheWorseResult() {
+    void worseReturnsTheWorseResult() {
         assertThat(BuildResult.UNSTABLE.worse(BuildResult.SUCCESS)).isEqualTo(BuildResult.UNSTABLE);
         assertThat(BuildResult.FAILURE.worse(BuildResult.ABORTED)).isEqualTo(BuildResult.ABORTED);
         assertThat(BuildResult.named("green")).isEmpty();
     }
 
     @Test
-    void tellsMistakesInTheOrderOfTheirPlaces() {
+    void sortsErrorsByPosition() {
         UsageError all = UsageError.all(List.of(
                 new UsageError(new Position("f", 3, 1), "second"), new UsageError(new Position("f", 2, 9), "first")));
 

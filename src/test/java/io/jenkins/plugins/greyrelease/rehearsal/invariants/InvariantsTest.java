@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
  * expects none.
  */
 class InvariantsTest {
-    private static final String US = "grey-release";
+    private static final String RELEASE_CLIENT = "grey-release";
     private final VirtualTime time = new VirtualTime();
     private final ApiServer server = new ApiServer("gd9-a", time, new SplittableRandom(7));
     private final Invariants invariants = new Invariants(time, "grey rehearse --seed 7");
@@ -74,12 +74,12 @@ class InvariantsTest {
     }
 
     private void lock() {
-        patch(US, Kind.DEPLOYMENT, "cart", "{\"metadata\":{\"labels\":{\"grey-release/release\":\"r1\"}}}");
+        patch(RELEASE_CLIENT, Kind.DEPLOYMENT, "cart", "{\"metadata\":{\"labels\":{\"grey-release/release\":\"r1\"}}}");
     }
 
     private void canary(String release, int replicas, int allowed, int batch) {
         server.create(
-                US,
+                RELEASE_CLIENT,
                 Kind.DEPLOYMENT,
                 deployment(
                         "cart-" + release,
@@ -102,12 +102,12 @@ class InvariantsTest {
 
     private List<String> violated() {
         return invariants.violations().found().stream()
-                .map(each -> each.invariant() + ": " + each.what())
+                .map(each -> each.invariant() + ": " + each.message())
                 .toList();
     }
 
     @Test
-    void whatARefusedReleaseFoundIsNotItsFault() {
+    void existingStateIsNotAViolationIfTheReleaseChangedNothing() {
         server.create("kubectl", Kind.DEPLOYMENT, deployment("agent", 2, "agent:1", Map.of()));
         patch("kubectl", Kind.DEPLOYMENT, "cart", "{\"spec\":{\"paused\":true}}");
         settle();
@@ -118,18 +118,18 @@ class InvariantsTest {
     }
 
     @Test
-    void aReleaseTheRightWayBreaksNothing() {
+    void correctReleaseViolatesNoInvariant() {
         lock();
         canary("r1", 1, 1, 1);
         settle();
-        server.scale(US, Kind.DEPLOYMENT, "shop", "cart", 9);
+        server.scale(RELEASE_CLIENT, Kind.DEPLOYMENT, "shop", "cart", 9);
         settle();
-        server.scale(US, Kind.DEPLOYMENT, "shop", "cart", 10);
+        server.scale(RELEASE_CLIENT, Kind.DEPLOYMENT, "shop", "cart", 10);
         settle();
-        server.scale(US, Kind.DEPLOYMENT, "shop", "cart-r1", 0);
+        server.scale(RELEASE_CLIENT, Kind.DEPLOYMENT, "shop", "cart-r1", 0);
         settle();
-        server.delete(US, Kind.DEPLOYMENT, "shop", "cart-r1", DeleteOptions.BACKGROUND);
-        patch(US, Kind.DEPLOYMENT, "cart", "{\"metadata\":{\"labels\":{\"grey-release/release\":null}}}");
+        server.delete(RELEASE_CLIENT, Kind.DEPLOYMENT, "shop", "cart-r1", DeleteOptions.BACKGROUND);
+        patch(RELEASE_CLIENT, Kind.DEPLOYMENT, "cart", "{\"metadata\":{\"labels\":{\"grey-release/release\":null}}}");
         settle();
         invariants.ended(Set.of());
 
@@ -141,7 +141,7 @@ class InvariantsTest {
     void scalingDownBeforeTheCanaryServesLosesCapacity() {
         lock();
         canary("r1", 1, 1, 1);
-        server.scale(US, Kind.DEPLOYMENT, "shop", "cart", 9);
+        server.scale(RELEASE_CLIENT, Kind.DEPLOYMENT, "shop", "cart", 9);
 
         assertThat(violated())
                 .containsExactly("capacity: scale deployment/cart (10 to 9) leaves 9 available pods of 10 (before: 10),"
@@ -153,13 +153,14 @@ class InvariantsTest {
         lock();
         canary("r1", 1, 1, 1);
         settle();
-        server.scale(US, Kind.DEPLOYMENT, "shop", "cart", 9);
+        server.scale(RELEASE_CLIENT, Kind.DEPLOYMENT, "shop", "cart", 9);
         settle();
         String uid =
                 server.get(Kind.DEPLOYMENT, "shop", "cart-r1").getMetadata().getUid();
         assertThat(violated()).isEmpty();
 
-        server.delete(US, Kind.DEPLOYMENT, "shop", "cart-r1", DeleteOptions.of(Propagation.BACKGROUND, uid));
+        server.delete(
+                RELEASE_CLIENT, Kind.DEPLOYMENT, "shop", "cart-r1", DeleteOptions.of(Propagation.BACKGROUND, uid));
 
         assertThat(violated()).hasSize(1).first().asString().contains("delete deployment/cart-r1 leaves 9 available");
     }
@@ -169,35 +170,35 @@ class InvariantsTest {
         lock();
         canary("r1", 1, 1, 1);
         settle();
-        server.scale(US, Kind.DEPLOYMENT, "shop", "cart", 9);
+        server.scale(RELEASE_CLIENT, Kind.DEPLOYMENT, "shop", "cart", 9);
         String uid =
                 server.get(Kind.DEPLOYMENT, "shop", "cart-r1").getMetadata().getUid();
 
-        server.delete(US, Kind.DEPLOYMENT, "shop", "cart-r1", DeleteOptions.of(Propagation.ORPHAN, uid));
+        server.delete(RELEASE_CLIENT, Kind.DEPLOYMENT, "shop", "cart-r1", DeleteOptions.of(Propagation.ORPHAN, uid));
         settle();
 
         assertThat(violated()).isEmpty();
     }
 
     @Test
-    void desiredMayOnlyChangeAfterSomebodyScaled() {
+    void desiredMayChangeOnlyAfterAnotherClientScaled() {
         lock();
-        patch(US, Kind.DEPLOYMENT, "cart", "{\"metadata\":{\"labels\":{\"grey-release/desired\":\"5\"}}}");
+        patch(RELEASE_CLIENT, Kind.DEPLOYMENT, "cart", "{\"metadata\":{\"labels\":{\"grey-release/desired\":\"5\"}}}");
         assertThat(violated()).singleElement().asString().contains("takes 5 pods as desired instead of 10");
 
         server.scale("kubectl", Kind.DEPLOYMENT, "shop", "cart", 6);
-        patch(US, Kind.DEPLOYMENT, "cart", "{\"metadata\":{\"labels\":{\"grey-release/desired\":\"6\"}}}");
+        patch(RELEASE_CLIENT, Kind.DEPLOYMENT, "cart", "{\"metadata\":{\"labels\":{\"grey-release/desired\":\"6\"}}}");
 
         assertThat(violated()).hasSize(1);
     }
 
     @Test
-    void moreCanaryPodsOrBatchesThanApprovedAreExposure() {
+    void unapprovedCanaryPodsOrBatchesViolateExposure() {
         lock();
         canary("r1", 2, 1, 1);
-        patch(US, Kind.DEPLOYMENT, "cart-r1", "{\"metadata\":{\"labels\":{\"grey-release/batch\":\"2\"}}}");
+        patch(RELEASE_CLIENT, Kind.DEPLOYMENT, "cart-r1", "{\"metadata\":{\"labels\":{\"grey-release/batch\":\"2\"}}}");
         invariants.permit("gd9-a", "cart", 3);
-        patch(US, Kind.DEPLOYMENT, "cart-r1", "{\"metadata\":{\"labels\":{\"grey-release/batch\":\"3\"}}}");
+        patch(RELEASE_CLIENT, Kind.DEPLOYMENT, "cart-r1", "{\"metadata\":{\"labels\":{\"grey-release/batch\":\"3\"}}}");
 
         assertThat(violated())
                 .containsExactly(
@@ -206,22 +207,26 @@ class InvariantsTest {
     }
 
     @Test
-    void whereNoPodIsWantedAPromotionNeedsAnApprovalSomewhereAllTheSame() {
+    void promotionWithZeroPodsStillNeedsAnApproval() {
         server.scale("kubectl", Kind.DEPLOYMENT, "shop", "cart", 0);
         settle();
         patch(
-                US,
+                RELEASE_CLIENT,
                 Kind.DEPLOYMENT,
                 "cart",
                 "{\"metadata\":{\"labels\":{\"grey-release/release\":\"r1\",\"grey-release/desired\":\"0\"}}}");
         canary("r1", 0, 0, 0);
-        patch(US, Kind.DEPLOYMENT, "cart", "{\"metadata\":{\"labels\":{\"grey-release/phase\":\"promote\"}}}");
+        patch(
+                RELEASE_CLIENT,
+                Kind.DEPLOYMENT,
+                "cart",
+                "{\"metadata\":{\"labels\":{\"grey-release/phase\":\"promote\"}}}");
 
         assertThat(violated()).singleElement().asString().contains("promotes after batch 0");
     }
 
     @Test
-    void twoCanariesAtOnceAreTwoReleases() {
+    void twoCanariesViolateOneRelease() {
         lock();
         canary("r1", 1, 1, 1);
         canary("r2", 1, 1, 1);
@@ -233,11 +238,11 @@ class InvariantsTest {
     }
 
     @Test
-    void anotherImageUnderTheSameReleaseIsAnotherIdentity() {
+    void changingTheImageWithinAReleaseViolatesIdentity() {
         lock();
         canary("r1", 1, 1, 1);
         patch(
-                US,
+                RELEASE_CLIENT,
                 Kind.DEPLOYMENT,
                 "cart-r1",
                 "{\"spec\":{\"template\":{\"spec\":{\"containers\":[{\"name\":\"app\",\"image\":\"cart:3\"}]}}}}");
@@ -246,13 +251,13 @@ class InvariantsTest {
     }
 
     @Test
-    void overwritingSomebodysEditIsNotBeingAlone() {
+    void overwritingAnotherClientsEditIsAViolation() {
         server.create("kubectl", Kind.HPA, HpaSamples.utilization("cart", "cart", 3, 30));
         lock();
         patch("kubectl", Kind.HPA, "cart", "{\"spec\":{\"maxReplicas\":50}}");
-        patch(US, Kind.HPA, "cart", "{\"spec\":{\"maxReplicas\":30}}");
+        patch(RELEASE_CLIENT, Kind.HPA, "cart", "{\"spec\":{\"maxReplicas\":30}}");
         patch("kubectl", Kind.DEPLOYMENT, "cart", "{\"spec\":{\"paused\":true}}");
-        patch(US, Kind.DEPLOYMENT, "cart", "{\"spec\":{\"paused\":false}}");
+        patch(RELEASE_CLIENT, Kind.DEPLOYMENT, "cart", "{\"spec\":{\"paused\":false}}");
 
         assertThat(violated())
                 .containsExactly(
@@ -263,7 +268,7 @@ class InvariantsTest {
     }
 
     @Test
-    void whatIsLeftBehindIsListedAtTheEndUnlessTheClusterIsOpen() {
+    void leftoversAreReportedAtTheEndUnlessTheClusterIsOpen() {
         lock();
         canary("r1", 1, 1, 1);
         settle();
@@ -283,13 +288,13 @@ class InvariantsTest {
     }
 
     @Test
-    void podsLostToAFaultAreNotHeldAgainstAWriteThatCouldNotKnow() {
+    void recentlyLostPodsDoNotCountAgainstAWrite() {
         lock();
         canary("r1", 1, 1, 1);
         settle();
         String pod = server.list(Kind.POD, "shop", null).get(0).getMetadata().getName();
         server.delete("node-controller", Kind.POD, "shop", pod, DeleteOptions.BACKGROUND);
-        server.scale(US, Kind.DEPLOYMENT, "shop", "cart", 9);
+        server.scale(RELEASE_CLIENT, Kind.DEPLOYMENT, "shop", "cart", 9);
 
         assertThat(violated()).isEmpty();
     }

@@ -106,7 +106,7 @@ class TrafficInvariantsTest {
     private List<String> violations() {
         return invariants.violations().found().stream()
                 .filter(each -> NAMES.contains(each.invariant()))
-                .map(each -> each.invariant() + ": " + each.what())
+                .map(each -> each.invariant() + ": " + each.message())
                 .toList();
     }
 
@@ -253,7 +253,7 @@ class TrafficInvariantsTest {
     }
 
     @Test
-    void lastPodOfAVersionMustNotGoWhileItReceivesRequests() {
+    void lastPodOfAVersionMustNotBeRemovedWhileItReceivesRequests() {
         rules(RELEASE, TO_STABLE);
         patch(RELEASE, Kind.DEPLOYMENT, "cart", "{spec: {template: {metadata: {annotations: {restart: now}}}}}");
 

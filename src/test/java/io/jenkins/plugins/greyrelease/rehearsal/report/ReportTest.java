@@ -57,14 +57,14 @@ class ReportTest {
     }
 
     @Test
-    void isWellFormedAndTheSameEveryTime() throws Exception {
+    void isWellFormedAndDeterministic() throws Exception {
         assertThat(parsed(SampleTraces.good()).getDocumentElement().getAttribute("lang"))
                 .isEqualTo("en");
         assertThat(Report.html(SampleTraces.good())).isEqualTo(Report.html(SampleTraces.good()));
     }
 
     @Test
-    void asksForNothingFromAnyNetwork() {
+    void loadsNoExternalResources() {
         String page = Report.html(SampleTraces.good());
         assertThat(page).doesNotContain("http://", "https://", "//cdn", "@import", "src=", "<link");
         Matcher urls = Pattern.compile("url\\(([^)]*)\\)").matcher(page);
@@ -72,7 +72,7 @@ class ReportTest {
     }
 
     @Test
-    void escapesWhatComesFromOutside() throws Exception {
+    void escapesUntrustedInput() throws Exception {
         SimulationRecorder recorder = new SimulationRecorder("</title><b>x", 1, "grey \"a\" & <b>", SampleTraces.START);
         recorder.clusters(List.of("<i>\"'&"));
         recorder.sample(new PodSample(s(0), "<i>\"'&", "a\"><script>", 1, 0, 1, 0, 1, null));
@@ -98,7 +98,7 @@ class ReportTest {
     }
 
     @Test
-    void showsWhatEachClusterDidStepsFindingsAndAssumptions() throws Exception {
+    void showsOutcomesStepsFindingsAndAssumptions() throws Exception {
         String text = parsed(SampleTraces.broken()).getDocumentElement().getTextContent();
         assertThat(text)
                 .contains("Failed", "The release was rolled back: every cluster is on the version it had.")
@@ -110,7 +110,7 @@ class ReportTest {
     }
 
     @Test
-    void showsWhoVotedWhatWhenFromWhereOnWhat() throws Exception {
+    void showsTheDetailsOfEachVote() throws Exception {
         VoteSubject ballot = new VoteSubject("r1", "cart", "a1b2c3", "cart@sha256:1", "1/3", "gd9-a");
         Town town = new Town().group("ops", "alice");
         Approval asked = Approval.ask(
@@ -141,7 +141,7 @@ class ReportTest {
     }
 
     @Test
-    void whatTheKeyboardAndAReaderNeedIsThere() throws Exception {
+    void hasAccessibilityMarkup() throws Exception {
         Document page = parsed(SampleTraces.good());
         assertThat(all(page, "table"))
                 .allMatch(table -> table.getElementsByTagName("caption").getLength() == 1);
@@ -165,7 +165,7 @@ class ReportTest {
 
     /** Jenkins serves build artifacts with a Content-Security-Policy that blocks inline styles. */
     @Test
-    void drawingsAndWordsAreThereWithoutStyles() throws Exception {
+    void chartsAndTextAreVisibleWithoutStyles() throws Exception {
         Document page = parsed(SampleTraces.broken());
         assertThat(all(page, "*")).noneMatch(each -> each.hasAttribute("style"));
         List<Element> shapes = Stream.of("rect", "line", "text")
@@ -181,14 +181,14 @@ class ReportTest {
     }
 
     @Test
-    void aTraceOfNothingStillReads() throws Exception {
+    void emptyTraceIsRendered() throws Exception {
         Trace empty = SampleTraces.recorder().finish(s(0), "FAILURE", 0);
         assertThat(parsed(empty).getDocumentElement().getTextContent())
                 .contains("No release step ran.", "No app was watched.");
     }
 
     @Test
-    void whyItFailedStandsUnderTheVerdictAndAsOneTextOfSeveralLines() throws Exception {
+    void multiLineFailureIsShownAsOneParagraph() throws Exception {
         SimulationRecorder recorder = SampleTraces.recorder("a");
         recorder.failed("Jenkinsfile:3:1: 2 problems\n  - one\n  - two", true);
         Document page = parsed(recorder.finish(s(0), "FAILURE", 0));
@@ -200,7 +200,7 @@ class ReportTest {
     }
 
     @Test
-    void manyChartsInWhichNothingHappensAreFoldedAway() throws Exception {
+    void manyUnchangedChartsAreCollapsed() throws Exception {
         SimulationRecorder recorder = SampleTraces.recorder("a", "b", "c", "d", "e");
         for (String cluster : List.of("a", "b", "c", "d", "e")) {
             recorder.sample(SampleTraces.pods(0, cluster, 10, 0));
@@ -214,7 +214,7 @@ class ReportTest {
     }
 
     @Test
-    void everyPlaceTheNavigationNamesIsThere() throws Exception {
+    void navigationLinksMatchTheSections() throws Exception {
         Document page = parsed(SampleTraces.good());
         List<String> ids = all(page, "section").stream()
                 .map(section -> "#" + section.getAttribute("id"))
@@ -226,7 +226,7 @@ class ReportTest {
     }
 
     @Test
-    void aHundredClustersStayAFileThatOpens() {
+    void reportOfAHundredClustersStaysBelowEightMebibytes() {
         String[] names = IntStream.range(0, 100).mapToObj(i -> "cluster-" + i).toArray(String[]::new);
         SimulationRecorder recorder = SampleTraces.recorder(names);
         for (int i = 0; i < names.length; i++) {
@@ -239,7 +239,7 @@ class ReportTest {
     }
 
     @Test
-    void writesSamplesToLookAt(@TempDir Path dir) throws Exception {
+    void writesSampleReportsForManualReview(@TempDir Path dir) throws Exception {
         Path target = Path.of(System.getProperty("report.samples", dir.toString()));
         Files.writeString(target.resolve("good.html"), Report.html(SampleTraces.good()));
         Files.writeString(target.resolve("broken.html"), Report.html(SampleTraces.broken()));

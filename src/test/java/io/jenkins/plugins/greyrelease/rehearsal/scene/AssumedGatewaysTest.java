@@ -26,7 +26,7 @@ class AssumedGatewaysTest {
             """, "shop");
 
     @Test
-    void aGatewaySupportsWhatAReleaseMayAskFor() {
+    void gatewayClassIsAssumedToSupportAllFeatures() {
         SimulatedCluster cluster =
                 new SimulatedCluster(ClusterSpec.simulated("a"), new VirtualTime(), new SplittableRandom(1));
         cluster.apply(MANIFESTS);
@@ -37,7 +37,7 @@ class AssumedGatewaysTest {
     }
 
     @Test
-    void routesNameNoObjectsThatPodsNeed() {
+    void routesNeedNoAssumedObjects() {
         assertThat(AssumedObjects.of(MANIFESTS, List.of()).names()).isEmpty();
     }
 }

@@ -48,7 +48,7 @@ class AssumedObjectsTest {
             new SimulatedCluster(ClusterSpec.simulated("a"), time, new SplittableRandom(1));
 
     @Test
-    void whatTheManifestsDoNotHoldIsThereUntilSomebodyDeletesIt() {
+    void missingObjectsAreAssumedUntilTheyAreDeleted() {
         Manifests manifests = Manifests.parse("cart.yaml", APP, "shop");
         AssumedObjects assumed = AssumedObjects.of(manifests, List.of());
 

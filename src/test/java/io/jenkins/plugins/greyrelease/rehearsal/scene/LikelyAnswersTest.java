@@ -20,7 +20,7 @@ class LikelyAnswersTest {
     }
 
     @Test
-    void runsAPipelineOnceWhereNothingHasToBeGuessed() {
+    void runsAPipelineOnceIfNoOverrideIsNeeded() {
         AtomicInteger runs = new AtomicInteger();
         Supplier<PipelineOptions> counted = () -> runs.incrementAndGet() > 0 ? PipelineOptions.defaults() : null;
         String file = "canaryBatch(app: 'cart', image: 'r/cart:2', clusters: ['a', 'b'], batches: [1]) { echo 'x' }";
@@ -29,13 +29,13 @@ class LikelyAnswersTest {
 
         assertThat(runs).hasValue(1);
         assertThat(likely.contrary()).isEmpty();
-        assertThat(likely.found().demands())
+        assertThat(likely.found().releases())
                 .extracting(ExpectedRelease::clusters)
                 .containsExactly(List.of("a", "b"));
     }
 
     @Test
-    void takesTheAnswersWithWhichAPipelineGoesOn() {
+    void findsTheAnswersThatLetAPipelineContinue() {
         assertThat(contrary("""
             node {
               def tag = sh(script: 'git describe', returnStdout: true).trim()
@@ -49,7 +49,7 @@ class LikelyAnswersTest {
     }
 
     @Test
-    void setsVariablesAndParametersThatAPipelineCannotDoWithout() {
+    void setsRequiredVariablesAndParameters() {
         String file = "node { if (!env.HUB) { error 'set HUB' }\n echo params.release.split('/')[-1] }";
         assertThat(contrary(file))
                 .containsOnlyKeys("Jenkinsfile variable env.HUB", "Jenkinsfile variable params.release");
@@ -68,14 +68,14 @@ class LikelyAnswersTest {
     }
 
     @Test
-    void knowsABranchByWhatThePipelineComparesItWith() {
+    void assumesBranchNameIsSetIfThePipelineNeedsIt() {
         assertThat(contrary("if (env.BRANCH_NAME == 'master') { echo 'm' }\n"
                         + "else if (!env.BRANCH_NAME.contains('feature')) { error 'no branch' }"))
                 .containsKey("Jenkinsfile variable env.BRANCH_NAME");
     }
 
     @Test
-    void changesNothingWhereAPipelineFailsForItself() {
+    void overridesNothingIfAnswersDoNotCauseTheFailure() {
         assertThat(contrary("node { if (fileExists('x')) { echo 'x' }\n sh 'make'\n error 'never works' }"))
                 .isEmpty();
         assertThat(contrary("node { if (sh(script: 'a', returnStdout: true)) { echo 'x' } else { echo 'y' } }"))

@@ -25,7 +25,7 @@ class LoadFileTest {
     }
 
     @Test
-    void everyBadLineOfALoadFileIsTold() {
+    void everyInvalidLineIsReported() {
         assertThatThrownBy(() -> LoadFile.read("trace.csv", "0,cart\n10m,cart,5\n5m,cart,6\nsoon,cart,1\n0,cart,-1\n"))
                 .hasMessageContaining("trace.csv:1: '0,cart' is not 'time,app,load' or")
                 .hasMessageContaining("trace.csv:3: '5m,cart,6' is not later")
@@ -50,7 +50,7 @@ class LoadFileTest {
                 "\"# in millicores, from the \"\"load\"\" page\",,\n0,cart,600\n10m,cart,1.8005E+03\n",
                 "0;cart;600\n10m;cart;1\u00a0800,5\n"
             })
-    void isReadAsSpreadsheetsSaveIt(String text) {
+    void readsSpreadsheetExportFormats(String text) {
         LoadFile file = LoadFile.read("trace.csv", text);
         assertThat(file.apps()).containsOnlyKeys("cart");
         assertThat(file.apps().get("cart").at(Duration.ZERO)).isEqualTo(600);
@@ -69,7 +69,7 @@ class LoadFileTest {
                 "0,cart,\"1200 | trace.csv:1: a quote (\") is opened and not closed",
                 "time,app,load,metrik | trace.csv:1: there is no column 'metrik'; did you mean 'metric'?"
             })
-    void whatHasTwoMeaningsIsRefusedWithTheWayToWriteIt(String text, String problem) {
+    void ambiguousInputIsRejectedWithACorrection(String text, String problem) {
         assertThatThrownBy(() -> LoadFile.read("trace.csv", text)).hasMessageContaining(problem);
         String written = problem.replaceAll(".*write (\\d+),.*", "$1");
         if (written.matches("\\d+")) {
@@ -78,7 +78,7 @@ class LoadFileTest {
     }
 
     @Test
-    void aPointIsADecimalPointWhereCommasStandBetweenFields() {
+    void dotIsADecimalPointInCommaSeparatedFiles() {
         LoadFile file = LoadFile.read("trace.csv", "0,cart,1.200\n");
         assertThat(file.apps().get("cart").at(Duration.ZERO)).isEqualTo(1.2);
     }

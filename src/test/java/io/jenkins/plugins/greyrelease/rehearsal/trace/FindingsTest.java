@@ -20,7 +20,7 @@ class FindingsTest {
     }
 
     @Test
-    void aGoodReleaseNeverFellShort() {
+    void successfulReleaseReportsNoCapacityDip() {
         assertThat(texts(SampleTraces.good()))
                 .containsExactly(
                         "In no cluster did serving pods ever fall below the number that was wanted.",
@@ -29,17 +29,16 @@ class FindingsTest {
     }
 
     @Test
-    void theBatchThatStoppedTheReleaseIsNamedWithTheShareItHadReached() {
+    void failedBatchIsReportedWithItsTrafficShare() {
         assertThat(texts(SampleTraces.broken()))
-                .contains(
-                        "Batch 1 in a stopped the new version. By then it had served at most 10 % of the requests"
-                                + " in a (1 of 10 serving pods), 5 % over all clusters. Until it was gone it got 420"
-                                + " requests, at 10 a second for each serving pod.");
+                .contains("Batch 1 in a stopped the new version. By then it had served at most 10 % of the requests"
+                        + " in a (1 of 10 serving pods), 5 % over all clusters. Until it was gone it got 420"
+                        + " requests, at 10 a second for each serving pod.");
         assertThat(SampleTraces.broken().verdict()).isEqualTo(TraceVerdict.FAILED);
     }
 
     @Test
-    void aVersionThatNeverServedReachedNobody() {
+    void neverReadyVersionIsReportedAsReceivingNoRequests() {
         SimulationRecorder recorder = recorder("a");
         recorder.sample(pods(0, "a", 10, 0));
         recorder.mark(new Mark(s(5), "a", Mark.Kind.BATCH, "batch 1: canary to 1 of 10 pods"));
@@ -51,13 +50,13 @@ class FindingsTest {
     }
 
     @Test
-    void theTimeToGoBackIsTold() {
+    void rollbackDurationIsReported() {
         assertThat(texts(SampleTraces.broken()))
                 .contains("The rollback to the old version took 12 s in a, from its start to the end.");
     }
 
     @Test
-    void aDipIsTheDeepestPointAndTheWholeTimeBelow() {
+    void dipHasLowestPointAndTotalTimeBelowDesired() {
         CapacityFindings.Dip dip = CapacityFindings.deepest(
                 List.of(pods(0, "a", 10, 0), pods(60, "a", 9, 0), pods(70, "a", 8, 0), pods(90, "a", 10, 0)), s(100));
         assertThat(dip.missing).isEqualTo(2);
@@ -66,7 +65,7 @@ class FindingsTest {
     }
 
     @Test
-    void podsThatAreAskedForAreNotMissingBeforeTheyFirstServe() {
+    void scaleUpIsNotCountedAsDip() {
         List<PodSample> samples = List.of(
                 pods(0, "a", 10, 0),
                 new PodSample(s(20), "a", "cart", 10, 0, 10, 0, 12, null),
@@ -74,7 +73,7 @@ class FindingsTest {
                 new PodSample(s(30), "a", "cart", 12, 0, 12, 0, 12, null),
                 new PodSample(s(50), "a", "cart", 12, 0, 11, 0, 12, null),
                 new PodSample(s(60), "a", "cart", 12, 0, 12, 0, 12, null));
-        CapacityFindings.Dip way = CapacityFindings.longestWay(samples, s(100));
+        CapacityFindings.Dip way = CapacityFindings.scaleUpWait(samples, s(100));
         assertThat(way.missing).isEqualTo(2);
         assertThat(way.below).isEqualTo(s(10));
         CapacityFindings.Dip dip = CapacityFindings.deepest(samples, s(100));
@@ -84,7 +83,7 @@ class FindingsTest {
     }
 
     @Test
-    void whatAnAutoscalerAskedForIsKnownUnlessItDoesNotCome() {
+    void scaleUpIsInfoUnlessPodsNeverBecomeReady() {
         SimulationRecorder recorder = recorder("a");
         recorder.sample(pods(0, "a", 10, 0));
         recorder.sample(new PodSample(s(20), "a", "cart", 11, 0, 10, 0, 11, null));
@@ -107,7 +106,7 @@ class FindingsTest {
     }
 
     @Test
-    void appsThatFellShortAreToldOnceOverAllClusters() {
+    void dipsInAllClustersAreReportedInOneFinding() {
         SimulationRecorder recorder = recorder("a", "b");
         for (String cluster : List.of("a", "b")) {
             recorder.sample(pods(0, cluster, 10, 0));
@@ -121,15 +120,15 @@ class FindingsTest {
     }
 
     @Test
-    void aHoldOfSecondsIsNoneForADrainThatAsksAgain() {
-        SimulationRecorder recorder = oneMore("a");
+    void briefBudgetBlockIsNotReported() {
+        SimulationRecorder recorder = withSurgePod("a");
         recorder.budget(budget("a", "maxUnavailable: 1", 100, 4));
         assertThat(texts(recorder.finish(s(110), "SUCCESS", 1)))
                 .contains("No disruption budget would have held up a node drain.");
     }
 
     @Test
-    void checksThatCarriedOutNoStepAreCounted() {
+    void checksWithoutCheckingStepsAreCounted() {
         SimulationRecorder recorder = recorder("a");
         recorder.check(new CheckRun(s(1), "a", 1, 2, true, 0, 0));
         recorder.check(new CheckRun(s(2), "a", 2, 2, false, 1, 0));
@@ -139,7 +138,7 @@ class FindingsTest {
     }
 
     @Test
-    void anAppThatStartsIsNoDip() {
+    void appStartupIsNotCountedAsDip() {
         SimulationRecorder recorder = recorder("a");
         recorder.sample(pods(0, "a", 0, 0));
         recorder.sample(pods(5, "a", 10, 0));
@@ -151,7 +150,7 @@ class FindingsTest {
     }
 
     @Test
-    void checksThatAreOnlyAssumedMakeItFlowOnly() {
+    void assumedChecksGiveFlowOnlyVerdict() {
         SimulationRecorder recorder = recorder("a");
         recorder.check(new CheckRun(s(1), "a", 1, 2, true, 0, 2));
         recorder.check(new CheckRun(s(2), "a", 2, 2, true, 1, 2));
@@ -161,7 +160,7 @@ class FindingsTest {
     }
 
     @Test
-    void anOpenClusterComesBeforeEverythingElse() {
+    void unfinishedClusterIsReportedFirst() {
         SimulationRecorder recorder = recorder("a");
         recorder.outcome(new ClusterOutcome(
                 "a", "cart", ClusterOutcome.Result.UNREACHABLE, "1", "2", s(5), null, "run it again when it is back"));
@@ -172,7 +171,7 @@ class FindingsTest {
     }
 
     @Test
-    void aBrokenInvariantIsAFaultOfOursAndSaysHowToReplay() {
+    void invariantViolationIsReportedWithReplayCommand() {
         SimulationRecorder recorder = recorder("a");
         recorder.violation(new RecordedViolation(s(65), "a", "Capacity", "9 of 10"));
         Trace trace = recorder.finish(s(70), "SUCCESS", 1);
@@ -182,7 +181,7 @@ class FindingsTest {
     }
 
     @Test
-    void frozenAutoscalerTimeIsAddedUpAndAForgottenOneIsAProblem() {
+    void freezeTimeIsReportedAndMissingThawIsAProblem() {
         SimulationRecorder recorder = recorder("a", "b");
         recorder.mark(new Mark(s(10), "a", Mark.Kind.FREEZE, ""));
         recorder.mark(new Mark(s(40), "a", Mark.Kind.THAW, ""));
@@ -204,7 +203,7 @@ class FindingsTest {
     }
 
     /** Records one surge pod from second 100 to second 120. */
-    private static SimulationRecorder oneMore(String... clusters) {
+    private static SimulationRecorder withSurgePod(String... clusters) {
         SimulationRecorder recorder = recorder(clusters);
         for (String cluster : clusters) {
             recorder.sample(pods(0, cluster, 10, 0));
@@ -215,8 +214,8 @@ class FindingsTest {
     }
 
     @Test
-    void aBudgetThatHeldEveryPodWhileNewOnesCameUpIsToldWithItsLongestTime() {
-        SimulationRecorder recorder = oneMore("a", "b");
+    void blockingBudgetIsReportedWithItsLongestBlock() {
+        SimulationRecorder recorder = withSurgePod("a", "b");
         recorder.budget(budget("a", "minAvailable: 80%", 100, 12, 114, 6));
         recorder.budget(budget("b", "minAvailable: 80%", 100, 20));
         assertThat(Findings.of(recorder.finish(s(4000), "SUCCESS", 1)))
@@ -228,8 +227,8 @@ class FindingsTest {
     }
 
     @Test
-    void aBudgetThatHoldsForMinutesIsWorthALook() {
-        SimulationRecorder recorder = oneMore("a");
+    void budgetBlockingForMinutesIsAWarning() {
+        SimulationRecorder recorder = withSurgePod("a");
         recorder.budget(budget("a", "maxUnavailable: 1", 100, 600));
         assertThat(Findings.of(recorder.finish(s(110), "SUCCESS", 1)))
                 .filteredOn(finding -> finding.text().contains("cart-pdb"))
@@ -238,8 +237,8 @@ class FindingsTest {
     }
 
     @Test
-    void aBudgetThatHoldsEveryPodThoughAllServeBlocksEveryDrain() {
-        SimulationRecorder recorder = oneMore("a", "b", "c", "d", "e");
+    void zeroBudgetIsReportedAsBlockingEveryDrain() {
+        SimulationRecorder recorder = withSurgePod("a", "b", "c", "d", "e");
         List.of("a", "b", "c", "d", "e")
                 .forEach(cluster -> recorder.budget(budget(cluster, "maxUnavailable: 0", 0, 4000)));
         assertThat(texts(recorder.finish(s(4000), "SUCCESS", 1)))
@@ -250,7 +249,7 @@ class FindingsTest {
     }
 
     @Test
-    void theLongestWaitIsTold() {
+    void longestWaitIsReported() {
         SimulationRecorder recorder = recorder("a");
         recorder.stepStarted(new StepSpan("1", null, "input", "Go?", s(5), null, StepSpan.Status.RUNNING, ""));
         recorder.stepEnded("1", s(3605), StepSpan.Status.SUCCESS);
@@ -259,11 +258,11 @@ class FindingsTest {
     }
 
     @Test
-    void durationsAreWrittenForPeople() {
-        assertThat(Durations.words(Duration.ofMillis(2_540))).isEqualTo("2.5 s");
-        assertThat(Durations.words(s(190))).isEqualTo("3 min 10 s");
-        assertThat(Durations.words(s(90_061))).isEqualTo("1 d 1 h");
-        assertThat(Durations.words(Duration.ZERO)).isEqualTo("0 s");
+    void durationsAreHumanReadable() {
+        assertThat(Durations.describe(Duration.ofMillis(2_540))).isEqualTo("2.5 s");
+        assertThat(Durations.describe(s(190))).isEqualTo("3 min 10 s");
+        assertThat(Durations.describe(s(90_061))).isEqualTo("1 d 1 h");
+        assertThat(Durations.describe(Duration.ZERO)).isEqualTo("0 s");
         assertThat(Durations.clock(s(3723))).isEqualTo("1:02:03");
     }
 }

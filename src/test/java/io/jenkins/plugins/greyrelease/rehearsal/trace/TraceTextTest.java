@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class TraceTextTest {
 
     @Test
-    void equalTracesGiveEqualTextInTheOrderOfTime() {
+    void textIsDeterministicAndChronological() {
         String text = TraceText.of(SampleTraces.good());
         assertThat(text).isEqualTo(TraceText.of(SampleTraces.good())).endsWith("\n");
         assertThat(text.lines().filter(line -> line.startsWith("+")).map(line -> line.substring(0, 13)))
@@ -26,7 +26,7 @@ class TraceTextTest {
     }
 
     @Test
-    void aLineFeedInATextCannotForgeALine() {
+    void newlinesInMessagesAreEscaped() {
         SimulationRecorder recorder = recorder("a");
         recorder.mark(new Mark(s(1), "a", Mark.Kind.NOTE, "one\n+00:00:00.000 two"));
         assertThat(TraceText.of(recorder.finish(s(2), "SUCCESS", 1)))
@@ -35,7 +35,7 @@ class TraceTextTest {
     }
 
     @Test
-    void onlyChangesAreKeptAndTheLastOfOneMoment() {
+    void recorderKeepsOnlyChangesAndLastSamplePerInstant() {
         SimulationRecorder recorder = recorder("a");
         assertThat(recorder.sample(pods(0, "a", 0, 0))).isTrue();
         assertThat(recorder.sample(pods(0, "a", 1, 0))).isTrue();

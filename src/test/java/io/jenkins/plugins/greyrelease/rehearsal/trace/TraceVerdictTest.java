@@ -17,36 +17,36 @@ class TraceVerdictTest {
         return recorder;
     }
 
-    private static String said(SimulationRecorder recorder, String result) {
+    private static String summary(SimulationRecorder recorder, String result) {
         Trace trace = recorder.finish(s(10), result, 1);
         return trace.verdict().title() + ". " + trace.sentence();
     }
 
     @Test
-    void aReleaseThatWentThroughSaysWhetherItWasChecked() {
-        assertThat(said(ended(), "SUCCESS"))
+    void successfulReleaseReportsWhetherItWasChecked() {
+        assertThat(summary(ended(), "SUCCESS"))
                 .isEqualTo("Nothing released. The pipeline went through without a release.");
-        assertThat(said(ended(Result.RELEASED), "SUCCESS"))
+        assertThat(summary(ended(Result.RELEASED), "SUCCESS"))
                 .isEqualTo("Rehearsed. Every cluster ended on the version it was to get.");
         SimulationRecorder checked = ended(Result.RELEASED);
         checked.check(new CheckRun(s(1), "c0", 1, 1, true, 1, 0));
-        assertThat(said(checked, "SUCCESS")).endsWith(", and every check was carried out.");
+        assertThat(summary(checked, "SUCCESS")).endsWith(", and every check was carried out.");
     }
 
     @Test
-    void whereABlockHadNothingToCheckItIsNotSaidThatEveryCheckWasCarriedOut() {
+    void uncheckedBatchesAreReported() {
         SimulationRecorder checked = ended(Result.RELEASED);
         checked.check(new CheckRun(s(1), "c0", 1, 2, true, 0, 0));
         checked.check(new CheckRun(s(2), "c0", 2, 2, true, 1, 0));
-        assertThat(said(checked, "SUCCESS")).endsWith(", but 1 of 2 batches were not checked.");
+        assertThat(summary(checked, "SUCCESS")).endsWith(", but 1 of 2 batches were not checked.");
     }
 
     @Test
-    void aReleaseThatWentBackHasFailedWhateverThePipelineMadeOfIt() {
-        assertThat(said(ended(Result.ROLLED_BACK, Result.UNCHANGED), "SUCCESS"))
+    void rolledBackReleaseFailsEvenIfPipelineSucceeds() {
+        assertThat(summary(ended(Result.ROLLED_BACK, Result.UNCHANGED), "SUCCESS"))
                 .isEqualTo("Failed. The release was rolled back: every cluster is on the version it had."
                         + " The pipeline succeeded all the same.");
-        assertThat(said(ended(Result.RELEASED, Result.ROLLED_BACK), "SUCCESS"))
+        assertThat(summary(ended(Result.RELEASED, Result.ROLLED_BACK), "SUCCESS"))
                 .startsWith("Failed. Some clusters are on the new version, others are not.");
     }
 
@@ -54,54 +54,54 @@ class TraceVerdictTest {
     void aPipelineThatReleasesAgainIsJudgedByTheLastRelease() {
         SimulationRecorder twice = ended(Result.ROLLED_BACK);
         twice.outcome(new ClusterOutcome("c0", "cart", Result.RELEASED, "1", "3", s(5), null, ""));
-        assertThat(said(twice, "SUCCESS")).startsWith("Rehearsed. ");
+        assertThat(summary(twice, "SUCCESS")).startsWith("Rehearsed. ");
         twice.outcome(new ClusterOutcome("c0", "search", Result.ROLLED_BACK, "1", "3", s(5), null, ""));
-        assertThat(said(twice, "SUCCESS")).startsWith("Failed. ");
+        assertThat(summary(twice, "SUCCESS")).startsWith("Failed. ");
     }
 
     @Test
-    void aFailureSaysWhereTheClustersAre() {
-        assertThat(said(ended(), "FAILURE")).isEqualTo("Failed. Nothing was released.");
-        assertThat(said(ended(Result.ROLLED_BACK, Result.UNCHANGED), "FAILURE"))
+    void failureReportsClusterVersions() {
+        assertThat(summary(ended(), "FAILURE")).isEqualTo("Failed. Nothing was released.");
+        assertThat(summary(ended(Result.ROLLED_BACK, Result.UNCHANGED), "FAILURE"))
                 .isEqualTo("Failed. The release was rolled back: every cluster is on the version it had.");
-        assertThat(said(ended(Result.RELEASED, Result.ROLLED_BACK), "UNSTABLE"))
+        assertThat(summary(ended(Result.RELEASED, Result.ROLLED_BACK), "UNSTABLE"))
                 .isEqualTo("Failed. Some clusters are on the new version, others are not.");
-        assertThat(said(ended(Result.RELEASED), "FAILURE"))
+        assertThat(summary(ended(Result.RELEASED), "FAILURE"))
                 .isEqualTo("Failed. Each release that began went through; what failed is the rest of the pipeline.");
     }
 
     @Test
-    void whatIsOpenIsNamedAndComesBeforeAFailure() {
-        assertThat(said(ended(Result.RELEASED, Result.UNREACHABLE, Result.PAUSED), "FAILURE"))
+    void openClustersAreListedAndTakePrecedenceOverFailure() {
+        assertThat(summary(ended(Result.RELEASED, Result.UNREACHABLE, Result.PAUSED), "FAILURE"))
                 .isEqualTo("Open. The release did not end: c1 is unreachable and c2 is paused.");
     }
 
     @Test
-    void aRefusalChangedNothing() {
+    void rejectedReleaseReportsNoChanges() {
         SimulationRecorder recorder = ended(Result.UNCHANGED);
         recorder.failed("Jenkinsfile:1:1: no app", true);
-        assertThat(said(recorder, "FAILURE")).isEqualTo("Refused. Nothing was changed in any cluster.");
+        assertThat(summary(recorder, "FAILURE")).isEqualTo("Refused. Nothing was changed in any cluster.");
     }
 
     @Test
-    void anAbortIsNoFailureAndSaysWhereTheClustersAre() {
-        assertThat(said(ended(Result.ROLLED_BACK), "ABORTED"))
+    void abortIsReportedAsStoppedWithClusterVersions() {
+        assertThat(summary(ended(Result.ROLLED_BACK), "ABORTED"))
                 .startsWith("Stopped. The run was aborted, not approved, or out of time.")
                 .endsWith("every cluster is on the version it had.");
     }
 
     @Test
-    void aBrokenInvariantIsWorseThanEverything() {
+    void invariantViolationOverridesOtherVerdicts() {
         SimulationRecorder recorder = ended(Result.PAUSED);
         recorder.violation(new RecordedViolation(s(1), null, "ends", "something was left"));
-        assertThat(said(recorder, "SUCCESS")).startsWith("Broken rule. ").contains("not of this pipeline");
+        assertThat(summary(recorder, "SUCCESS")).startsWith("Broken rule. ").contains("not of this pipeline");
     }
 
     @Test
-    void longListsAreCutToHowManyOthers() {
+    void longClusterListsAreTruncated() {
         Result[] six = new Result[6];
         java.util.Arrays.fill(six, Result.PAUSED);
-        assertThat(said(ended(six), "FAILURE")).endsWith("c0 is paused, c1 is paused, c2 is paused and 3 others.");
+        assertThat(summary(ended(six), "FAILURE")).endsWith("c0 is paused, c1 is paused, c2 is paused and 3 others.");
     }
 
     private static AssumedAnswer assumed(String step, String text) {
@@ -109,36 +109,36 @@ class TraceVerdictTest {
     }
 
     @Test
-    void aDeploymentThatWasOnlyAssumedIsNoRehearsal() {
+    void assumedDeployCommandGivesFlowOnlyVerdict() {
         SimulationRecorder recorder = ended(Result.RELEASED);
         recorder.assumption(assumed("sh", "kubectl get pods"));
         recorder.assumption(assumed("sh", "kubectl rollout status deploy/cart"));
-        assertThat(said(recorder, "SUCCESS")).startsWith("Rehearsed. ");
+        assertThat(summary(recorder, "SUCCESS")).startsWith("Rehearsed. ");
         recorder.assumption(assumed("sh", "helm upgrade --install cart ./chart"));
-        assertThat(said(recorder, "SUCCESS"))
+        assertThat(summary(recorder, "SUCCESS"))
                 .isEqualTo("Flow only. The pipeline went through, but what changes clusters was only assumed:"
                         + " sh 'helm upgrade --install cart ./chart' (Jenkinsfile:3:5).");
     }
 
     @Test
-    void aPipelineThatReleasesNothingIsWorthWhatItDidNotAssume() {
+    void pipelineWithoutReleaseIsFlowOnlyIfStepsWereAssumed() {
         SimulationRecorder recorder = ended();
         recorder.assumption(assumed("variable", "REGISTRY"));
-        assertThat(said(recorder, "SUCCESS")).startsWith("Nothing released. ");
+        assertThat(summary(recorder, "SUCCESS")).startsWith("Nothing released. ");
         recorder.assumption(assumed("sh", "make"));
         recorder.assumption(assumed("snykSecurity", ""));
-        assertThat(said(recorder, "SUCCESS"))
+        assertThat(summary(recorder, "SUCCESS"))
                 .isEqualTo("Flow only. The pipeline went through; it released nothing, and 2 of its steps were only"
                         + " assumed.");
     }
 
     @Test
-    void anAnswerThatDecidedTheWayIsNamed() {
+    void assumptionThatAffectedControlFlowIsReported() {
         SimulationRecorder recorder = ended();
         AssumedAnswer decisive = assumed("sh", "git describe");
         recorder.assumption(decisive);
         recorder.decided(decisive);
-        assertThat(said(recorder, "FAILURE"))
+        assertThat(summary(recorder, "FAILURE"))
                 .isEqualTo("Failed. Nothing was released. An assumed answer decided where the pipeline went.");
         assertThat(Findings.of(recorder.finish(s(10), "FAILURE", 1)))
                 .extracting(Finding::text)

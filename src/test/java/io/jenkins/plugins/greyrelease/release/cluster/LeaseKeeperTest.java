@@ -30,13 +30,13 @@ class LeaseKeeperTest {
     private static final String NAME = "grey-release-cart";
 
     private final Rig rig = new Rig(40, "gd9-a");
-    private final FaultyCluster line = rig.port("gd9-a");
+    private final FaultyCluster connection = rig.port("gd9-a");
     private int changes;
     private ProcessProof proof = ProcessProof.NONE;
 
     private LeaseKeeper keeper(String holder, Scheduler clock) {
         Ids ids = length -> "k".repeat(length);
-        ProcessContext engine = new ProcessContext(
+        ProcessContext process = new ProcessContext(
                 () -> new Fleet(List.of()),
                 () -> Registries.NONE,
                 clock,
@@ -46,7 +46,7 @@ class LeaseKeeperTest {
                 holder,
                 proof,
                 WorkloadStrategies.DEFAULT);
-        return new LeaseKeeper(line, Specs.of("cart").build(), holder, engine, clock::execute);
+        return new LeaseKeeper(connection, Specs.of("cart").build(), holder, process, clock::execute);
     }
 
     private CompletableFuture<Void> acquire(LeaseKeeper keeper) {
@@ -92,14 +92,14 @@ class LeaseKeeperTest {
     }
 
     @Test
-    void aLeaseThatNobodyHasIsTakenAndRenewedUntilItIsGivenUp() {
+    void freeLeaseIsAcquiredAndRenewedUntilReleased() {
         LeaseKeeper keeper = keeper("me", rig.time);
         CompletableFuture<Void> acquired = acquire(keeper);
         rig.time.advance(Duration.ofSeconds(1));
         assertThat(acquired).isDone();
         String first = lease().getMetadata().getResourceVersion();
         rig.time.advance(Duration.ofMinutes(5));
-        assertThat(keeper.fresh()).isTrue();
+        assertThat(keeper.isRecentlyRenewed()).isTrue();
         assertThat(holder()).isEqualTo("me");
         assertThat(lease().getMetadata().getResourceVersion()).isNotEqualTo(first);
         keeper.giveUp();
@@ -108,13 +108,13 @@ class LeaseKeeperTest {
     }
 
     @Test
-    void anothersLeaseIsTakenOverAfterItWasSeenUnchangedForItsWholeDuration() {
+    void foreignLeaseIsTakenOverAfterItsDurationWithoutChange() {
         other("other", rig.time.now().atZone(ZoneOffset.UTC), 45);
         LeaseKeeper keeper = keeper("me", rig.time);
         CompletableFuture<Void> acquired = acquire(keeper);
         rig.time.advance(Duration.ofSeconds(44));
         assertThat(acquired).isNotDone();
-        assertThat(keeper.other()).isEqualTo("other");
+        assertThat(keeper.otherHolder()).isEqualTo("other");
         rig.time.advance(Duration.ofSeconds(3));
         assertThat(acquired).isDone();
         assertThat(holder()).isEqualTo("me");
@@ -157,7 +157,7 @@ class LeaseKeeperTest {
 
     /** A program version without marks leaves the annotation unchanged when it takes the Lease over. */
     @Test
-    void theMarkOfAnEarlierHolderSaysNothingAboutThisOne() {
+    void markOfPreviousHolderIsIgnored() {
         proof = process("one");
         assertThat(isTakenWithin(Duration.ofSeconds(1), "first")).isTrue();
         renewed("older version");
@@ -167,7 +167,7 @@ class LeaseKeeperTest {
     }
 
     @Test
-    void nobodysWallClockMatters() {
+    void takeoverIgnoresWallClocks() {
         // By its timestamp the Lease expired a day ago, and the local clock is skewed too. Only observed changes count.
         other("other", rig.time.now().atZone(ZoneOffset.UTC).minusDays(1), 30);
         LeaseKeeper keeper = keeper("me", new SkewedClock(rig.time, Duration.ofHours(-1), 1));
@@ -179,7 +179,7 @@ class LeaseKeeperTest {
     }
 
     @Test
-    void aLeaseThatGoesOnChangingIsNeverTaken() {
+    void renewedLeaseIsNeverTakenOver() {
         other("other", rig.time.now().atZone(ZoneOffset.UTC), 30);
         CompletableFuture<Void> acquired = acquire(keeper("me", rig.time));
         for (int i = 0; i < 20; i++) {
@@ -191,29 +191,29 @@ class LeaseKeeperTest {
     }
 
     @Test
-    void aStolenLeaseIsLostAndNotTakenBack() {
+    void stolenLeaseIsLostAndNotReacquired() {
         LeaseKeeper keeper = keeper("me", rig.time);
         acquire(keeper);
         rig.time.advance(Duration.ofSeconds(1));
         renewed("thief");
         rig.time.advance(Duration.ofSeconds(15));
         assertThat(keeper.lost()).isTrue();
-        assertThat(keeper.fresh()).isFalse();
-        assertThat(keeper.other()).isEqualTo("thief");
+        assertThat(keeper.isRecentlyRenewed()).isFalse();
+        assertThat(keeper.otherHolder()).isEqualTo("thief");
         keeper.giveUp();
         rig.time.advance(Duration.ofMinutes(5));
         assertThat(holder()).isEqualTo("thief");
     }
 
     @Test
-    void aLeaseThatSomebodyDeletedIsMadeAgain() {
+    void deletedLeaseIsRecreated() {
         LeaseKeeper keeper = keeper("me", rig.time);
         acquire(keeper);
         rig.time.advance(Duration.ofSeconds(1));
         rig.servers.get("gd9-a").delete("somebody", Kind.LEASE, Rig.NS, NAME, DeleteOptions.BACKGROUND);
         rig.time.advance(Duration.ofSeconds(20));
         assertThat(holder()).isEqualTo("me");
-        assertThat(keeper.fresh()).isTrue();
+        assertThat(keeper.isRecentlyRenewed()).isTrue();
     }
 
     @Test
@@ -225,26 +225,26 @@ class LeaseKeeperTest {
         other("other", rig.time.now().atZone(ZoneOffset.UTC), 30);
         rig.time.advance(Duration.ofSeconds(20));
         assertThat(keeper.lost()).isTrue();
-        assertThat(keeper.other()).isEqualTo("other");
+        assertThat(keeper.otherHolder()).isEqualTo("other");
     }
 
     @Test
-    void nothingIsWrittenOnALeaseThatCouldNotBeRenewedForTwentySeconds() {
+    void leaseIsStaleAfterTwentySecondsWithoutRenewal() {
         LeaseKeeper keeper = keeper("me", rig.time);
         acquire(keeper);
         rig.time.advance(Duration.ofSeconds(1));
-        line.down();
+        connection.down();
         rig.time.advance(Duration.ofSeconds(15));
-        assertThat(keeper.fresh()).isTrue();
+        assertThat(keeper.isRecentlyRenewed()).isTrue();
         rig.time.advance(Duration.ofSeconds(10));
-        assertThat(keeper.fresh()).isFalse();
-        line.up();
+        assertThat(keeper.isRecentlyRenewed()).isFalse();
+        connection.up();
         rig.time.advance(Duration.ofSeconds(30));
-        assertThat(keeper.fresh()).as("nobody took it meanwhile").isTrue();
+        assertThat(keeper.isRecentlyRenewed()).as("nobody took it meanwhile").isTrue();
     }
 
     @Test
-    void itsHolderHearsOfEachRenewalAndOfTheLoss() {
+    void listenerIsNotifiedOfRenewalAndLoss() {
         LeaseKeeper keeper = keeper("me", rig.time);
         acquire(keeper);
         rig.time.advance(Duration.ofSeconds(1));

@@ -17,8 +17,8 @@ class ProgressClockTest {
     private final ProgressClock progress = new ProgressClock();
 
     @BeforeEach
-    void begin() {
-        progress.begin(Duration.ZERO);
+    void setUp() {
+        progress.reset(Duration.ZERO);
         note(1, ready("old-a"), ready("old-b"));
     }
 
@@ -57,13 +57,13 @@ class ProgressClockTest {
     }
 
     @Test
-    void whatWasThereFromTheBeginningIsNone() {
+    void initiallyReadyPodsAreNotProgress() {
         note(2, ready("old-a"), ready("old-b"));
         assertThat(progress.at()).isZero();
     }
 
     @Test
-    void aPodThatComesWhileAnotherGoesIsProgress() {
+    void newReadyPodIsProgressEvenIfAnotherIsRemoved() {
         note(2, ready("old-b"));
         assertThat(progress.at()).isZero();
         note(3, ready("old-b"), ready("new-a"));
@@ -71,7 +71,7 @@ class ProgressClockTest {
     }
 
     @Test
-    void aPodThatComesAndGoesAndComesIsProgressOnce() {
+    void flappingPodIsProgressOnlyOnce() {
         note(2, ready("old-a"), ready("new-a"));
         note(3, ready("old-a"));
         note(4, ready("old-a"), ready("new-a"));

@@ -79,7 +79,7 @@ class ReconcilerStateTest {
         ReconcilerState proven = IDLE.written(true, NOW);
 
         assertThat(proven.needsConfirmation(BATCH, NOW)).isFalse();
-        assertThat(proven.needsConfirmation(BATCH, NOW.plus(ReconcilerState.PROVEN)))
+        assertThat(proven.needsConfirmation(BATCH, NOW.plus(ReconcilerState.LIVE_READ_VALIDITY)))
                 .isTrue();
         assertThat(proven.needsConfirmation(new RolloutAction.Reached(End.NEW, "done"), NOW))
                 .isTrue();

@@ -50,7 +50,7 @@ class AutoscaledReleaseTest {
     }
 
     @Test
-    void capacityFollowsTheLoadUntilTheLastBatchAndTheAutoscalerIsAsBefore() {
+    void capacityFollowsLoadUntilLastBatchAndAutoscalerIsRestored() {
         Sim sim = sim(20, true);
         HorizontalPodAutoscaler before = hpa(sim);
         String uid = sim.stable().getMetadata().getUid();
@@ -77,11 +77,11 @@ class AutoscaledReleaseTest {
         Duration frozen = sim.time.elapsed();
         assertThat(AutoscalerFreeze.frozenBy(hpa(sim))).contains(sim.terms.release());
         sim.until(new RolloutGoal.Promote(), "scale stable cart from 4");
-        assertThat(sim.time.elapsed().minus(frozen)).isGreaterThanOrEqualTo(AutoscalerDecision.SYNC);
+        assertThat(sim.time.elapsed().minus(frozen)).isGreaterThanOrEqualTo(AutoscalerDecision.HPA_SYNC_WAIT);
     }
 
     @Test
-    void goingBackInTheDrainThawsTheAutoscaler() {
+    void rollbackDuringDrainThawsTheAutoscaler() {
         Sim sim = sim(20, true);
         HorizontalPodAutoscaler before = hpa(sim);
         String uid = sim.stable().getMetadata().getUid();
@@ -94,7 +94,7 @@ class AutoscaledReleaseTest {
     }
 
     @Test
-    void atItsMaximumTheReleaseStopsAndGoesOnWhenThereIsRoom() {
+    void releaseStopsAtAutoscalerMaximumUntilItIsRaised() {
         Sim sim = sim(6, true);
         RolloutAction end = sim.drive(new RolloutGoal.Grow(1, 4));
         assertThat(end).isInstanceOfSatisfying(RolloutAction.Stop.class, stop -> {
@@ -109,7 +109,7 @@ class AutoscaledReleaseTest {
     }
 
     @Test
-    void whereStableShrinksTheAutoscalerIsFrozenThroughout() {
+    void replaceModeFreezesTheAutoscalerThroughout() {
         Sim sim = sim(20, false);
         HorizontalPodAutoscaler before = hpa(sim);
         String uid = sim.stable().getMetadata().getUid();

@@ -28,16 +28,16 @@ class FleetDecisionTest {
 
     @Test
     void inSequenceOnlyTheFirstClusterGrows() {
-        FleetActions orders = FleetDecision.next(state(Spread.SEQUENCE, 1, Duration.ZERO));
-        assertThat(orders.goals())
+        FleetActions decision = FleetDecision.next(state(Spread.SEQUENCE, 1, Duration.ZERO));
+        assertThat(decision.goals())
                 .containsEntry("a", new RolloutGoal.Grow(1, 1))
                 .containsEntry("b", new RolloutGoal.Hold())
                 .containsEntry("c", new RolloutGoal.Hold());
-        assertThat(orders.actions()).isEmpty();
+        assertThat(decision.actions()).isEmpty();
     }
 
     @Test
-    void aReachedWaveIsCheckedAndOnlyAPassedOneLetsTheNextBegin() {
+    void nextWaveStartsOnlyAfterCheckPasses() {
         FleetState reached = grown(state(Spread.SEQUENCE, 1, Duration.ZERO), "a", 1);
         assertThat(FleetDecision.next(reached).goals()).containsEntry("a", new RolloutGoal.Grow(1, 1));
         assertThat(FleetDecision.next(reached).actions()).singleElement().isInstanceOf(Action.Check.class);
@@ -58,16 +58,16 @@ class FleetDecisionTest {
     }
 
     @Test
-    void aClusterThatItsFirstWaveHasPassedWithoutMayStillCreateItsCanary() {
+    void clusterThatMissedItsFirstWaveMayStillCreateCanary() {
         FleetState state = state(Spread.EVEN, 1, Duration.ZERO);
         FleetState second = grown(state.passed(state.groupOf("a")), "a", 2);
-        second = second.with(second.standing("a").entered(1));
-        second = second.with(second.standing("c").toward(new RolloutGoal.Grow(2, 1), false));
+        second = second.with(second.progressOf("a").entered(1));
+        second = second.with(second.progressOf("c").toward(new RolloutGoal.Grow(2, 1), false));
         FleetState third = second.passed(second.groupOf("a"));
 
         Map<String, RolloutGoal> goals = FleetDecision.next(third).goals();
         FleetState reached =
-                third.with(third.standing("c").toward(goals.get("c"), false).reached(3));
+                third.with(third.progressOf("c").toward(goals.get("c"), false).reached(3));
 
         assertThat(((RolloutGoal.Grow) goals.get("a")).first()).isFalse();
         assertThat(((RolloutGoal.Grow) goals.get("c")).first()).isTrue();
@@ -86,7 +86,7 @@ class FleetDecisionTest {
                         "a",
                         new RolloutGoal.Grow(3, 10, false, CheckProgress.of(3).withPassed()));
         assertThat(FleetDecision.next(full).actions()).containsExactly(new Action.Soak("a", 3));
-        FleetState soaked = at(full.soakedNow(new Action.Soak("a", 3)), "b", Stage.FORWARD);
+        FleetState soaked = at(full.withSoaked(new Action.Soak("a", 3)), "b", Stage.FORWARD);
         assertThat(FleetDecision.next(soaked).goals())
                 .containsEntry("a", new RolloutGoal.Promote())
                 .containsEntry("b", new RolloutGoal.Hold());
@@ -109,14 +109,14 @@ class FleetDecisionTest {
         assertThat(FleetDecision.next(at(full, "b", Stage.FORWARD)).goals())
                 .containsEntry("a", new RolloutGoal.Promote())
                 .containsEntry("b", new RolloutGoal.Hold());
-        FleetState away = full.with(full.standing("b").answering(false));
+        FleetState away = full.with(full.progressOf("b").withReachable(false));
         assertThat(FleetDecision.next(away).goals()).containsEntry("c", new RolloutGoal.Reserve());
-        FleetState allAway = away.with(away.standing("c").answering(false));
+        FleetState allAway = away.with(away.progressOf("c").withReachable(false));
         assertThat(FleetDecision.next(allAway).goals()).containsEntry("a", new RolloutGoal.Promote());
     }
 
     @Test
-    void aClusterThatEndedLetsTheNextBeginAndAllEndedEndsTheRelease() {
+    void finishedClusterStartsTheNextAndTheLastEndsTheRelease() {
         FleetState state = state(Spread.SEQUENCE, 1, Duration.ZERO);
         FleetState one = at(state, "a", Stage.NEW);
         assertThat(FleetDecision.next(one).goals()).containsEntry("b", new RolloutGoal.Grow(1, 1));
@@ -125,37 +125,37 @@ class FleetDecisionTest {
     }
 
     @Test
-    void goingBackTakesTheMiddleOnesFirstAndClaimsAllThatHadEnded() {
+    void rollbackStartsWithActiveClustersAndLocksFinishedOnes() {
         FleetState failed = FleetDecision.failed(
                 grown(at(at(state(Spread.SEQUENCE, 1, Duration.ZERO), "a", Stage.NEW), "b", Stage.NEW), "c", 1),
                 "c",
                 OnFailure.ROLLBACK);
-        FleetActions orders = FleetDecision.next(failed);
-        assertThat(orders.goals())
+        FleetActions decision = FleetDecision.next(failed);
+        assertThat(decision.goals())
                 .containsEntry("c", new RolloutGoal.Back(true, true))
                 .containsEntry("a", new RolloutGoal.Claim())
                 .containsEntry("b", new RolloutGoal.Claim());
-        assertThat(orders.reverts()).isEqualTo(Set.of("a", "b"));
+        assertThat(decision.reverts()).isEqualTo(Set.of("a", "b"));
     }
 
     @Test
-    void noClusterGivesItsLockUpBeforeAllSayThatTheReleaseGoesBack() {
+    void locksAreKeptUntilAllClustersRecordTheRollback() {
         FleetState failed = FleetDecision.failed(
                 grown(grown(state(Spread.SEQUENCE, 2, Duration.ZERO), "a", 1), "b", 1), "a", OnFailure.ROLLBACK);
-        FleetState half =
-                failed.with(failed.standing("a").at(Stage.BACK).toldToReturn().answering(true));
-        FleetState away = half.with(half.standing("b").at(Stage.BACK).answering(false));
+        FleetState half = failed.with(
+                failed.progressOf("a").at(Stage.BACK).withRollbackLabelled().withReachable(true));
+        FleetState away = half.with(half.progressOf("b").at(Stage.BACK).withReachable(false));
         assertThat(FleetDecision.next(away).goals())
                 .containsEntry("a", new RolloutGoal.Back(true, true))
                 .containsEntry("b", new RolloutGoal.Back(true, true));
-        FleetState told = away.with(away.standing("b").answering(true).toldToReturn());
-        assertThat(FleetDecision.next(told).goals())
+        FleetState labelled = away.with(away.progressOf("b").withReachable(true).withRollbackLabelled());
+        assertThat(FleetDecision.next(labelled).goals())
                 .containsEntry("a", new RolloutGoal.Back(true, false))
                 .containsEntry("b", new RolloutGoal.Back(true, false));
     }
 
     @Test
-    void clustersThatHadEndedGoBackInReverseOrder() {
+    void finishedClustersRollBackInReverseOrder() {
         FleetState claimed = at(
                 at(
                         at(state(Spread.SEQUENCE, 1, Duration.ZERO).with(Intent.BACK), "a", Stage.CLAIMED),
@@ -176,7 +176,7 @@ class FleetDecisionTest {
     }
 
     @Test
-    void continueLeavesAClusterBehindAtMostAsOftenAsAllowed() {
+    void continuePolicyRespectsMaxFailedClusters() {
         FleetState state = grown(state(Spread.SEQUENCE, 1, Duration.ZERO), "a", 1);
         FleetState left = FleetDecision.failed(state, "a", OnFailure.CONTINUE);
         assertThat(FleetDecision.next(left).goals()).containsEntry("a", new RolloutGoal.Back(false));
@@ -200,7 +200,7 @@ class FleetDecisionTest {
     }
 
     @Test
-    void aPauseBetweenTwoClustersIsNotedInTheNextOne() {
+    void pauseBetweenClustersIsStoredInTheNextCluster() {
         FleetState between = at(state(Spread.SEQUENCE, 1, Duration.ZERO), "a", Stage.NEW)
                 .paused(new PauseReason(PauseReason.Cause.PERSON, "alice"));
         assertThat(FleetDecision.next(between).goals())
@@ -210,7 +210,7 @@ class FleetDecisionTest {
     }
 
     @Test
-    void aClusterThatGoesBackAloneGoesOnDoingSoDuringAPause() {
+    void singleClusterRollbackContinuesDuringPause() {
         FleetState failed =
                 FleetDecision.failed(grown(state(Spread.SEQUENCE, 1, Duration.ZERO), "a", 1), "a", OnFailure.CONTINUE);
         assertThat(FleetDecision.next(failed.paused(new PauseReason(PauseReason.Cause.PERSON, "alice")))
@@ -220,7 +220,7 @@ class FleetDecisionTest {
     }
 
     @Test
-    void whereEverythingHasEndedNothingIsLeftToPause() {
+    void pausedReleaseEndsIfAllClustersHaveFinished() {
         FleetState state =
                 state(Spread.SEQUENCE, 1, Duration.ZERO).paused(new PauseReason(PauseReason.Cause.PERSON, "alice"));
         FleetState all = at(at(at(state, "a", Stage.NEW), "b", Stage.NEW), "c", Stage.NEW);
@@ -229,50 +229,50 @@ class FleetDecisionTest {
 
     @Test
     void promoteNowSkipsChecksInAllClusters() {
-        FleetActions orders = FleetDecision.next(
+        FleetActions decision = FleetDecision.next(
                 grown(state(Spread.SEQUENCE, 1, Duration.ofMinutes(5)), "a", 1).with(Intent.PROMOTE));
-        assertThat(orders.goals().values()).containsOnly(new RolloutGoal.Promote());
-        assertThat(orders.actions()).isEmpty();
+        assertThat(decision.goals().values()).containsOnly(new RolloutGoal.Promote());
+        assertThat(decision.actions()).isEmpty();
     }
 
     @Test
-    void anUnreachableClusterHoldsUpItsOwnTurnButNotTheWayBackOfOthers() {
+    void unreachableClusterBlocksItsTurnButNotOtherRollbacks() {
         FleetState state = state(Spread.SEQUENCE, 1, Duration.ZERO);
         FleetState reached = grown(state, "a", 1);
-        FleetState away = reached.with(reached.standing("a").answering(false));
+        FleetState away = reached.with(reached.progressOf("a").withReachable(false));
         assertThat(FleetDecision.next(away).actions()).isEmpty();
         FleetState back = at(at(away.with(Intent.BACK), "b", Stage.CLAIMED), "c", Stage.CLAIMED);
-        FleetState gone = back.with(back.standing("c").answering(false));
+        FleetState gone = back.with(back.progressOf("c").withReachable(false));
         assertThat(FleetDecision.next(gone).goals()).containsEntry("b", new RolloutGoal.Grow(1, 10));
     }
 
     @Test
-    void aNumberThatGrewGoesIntoTheLastBatch() {
+    void addedReplicasGoIntoTheLastBatch() {
         FleetState state = grown(state(Spread.SEQUENCE, 1, Duration.ZERO), "a", 1);
         FleetState passed = state.passed(state.groupOf("a"));
-        FleetState grown = passed.with(passed.standing("a").wants(20)).replanned();
+        FleetState grown = passed.with(passed.progressOf("a").withDesired(20)).replanned();
         assertThat(grown.plan().wavesOf("a"))
                 .extracting(w -> w.in("a").orElseThrow().to())
                 .containsExactly(1, 5, 20);
     }
 
     private static FleetState at(FleetState state, String cluster, Stage stage) {
-        return state.with(state.standing(cluster).at(stage));
+        return state.with(state.progressOf(cluster).at(stage));
     }
 
     private static FleetState grown(FleetState state, String cluster, int batch) {
         return state.with(
-                state.standing(cluster).at(Stage.FORWARD).reached(batch).entered(1));
+                state.progressOf(cluster).at(Stage.FORWARD).reached(batch).entered(1));
     }
 
     private static FleetState state(Spread spread, int maxFailedClusters, Duration soak) {
         List<BatchSize> batches = List.of(new BatchSize.Pods(1), new BatchSize.Pods(4), new BatchSize.Rest());
         List<String> clusters = List.of("a", "b", "c");
         Map<String, Integer> desired = new LinkedHashMap<>();
-        Map<String, RolloutProgress> standings = new LinkedHashMap<>();
+        Map<String, RolloutProgress> progress = new LinkedHashMap<>();
         for (String cluster : clusters) {
             desired.put(cluster, 10);
-            standings.put(cluster, new RolloutProgress(cluster, Stage.UNTOUCHED, 10, 0, false, false, 0));
+            progress.put(cluster, new RolloutProgress(cluster, Stage.UNTOUCHED, 10, 0, false, false, 0));
         }
         Plan plan = Plan.of(new PlanRequest("cart", "shop", clusters, batches, spread, 1, false, ""), desired);
         ReleaseSpec spec = Specs.of("cart")
@@ -283,6 +283,6 @@ class FleetDecisionTest {
                 .maxFailedClusters(maxFailedClusters)
                 .build();
         return new FleetState(
-                plan, spec, Intent.FORWARD, Optional.empty(), standings, WaveGroup.of(plan), Set.of(), Map.of());
+                plan, spec, Intent.FORWARD, Optional.empty(), progress, WaveGroup.of(plan), Set.of(), Map.of());
     }
 }

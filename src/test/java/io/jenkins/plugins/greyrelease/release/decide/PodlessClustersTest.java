@@ -29,7 +29,7 @@ class PodlessClustersTest {
 
     /** Rejects a batch without pods, as a smoke test would. */
     @BeforeEach
-    void aCheckThatFindsNoPodFails() {
+    void rejectBatchesWithoutPods() {
         rig.judge = batch -> CompletableFuture.completedFuture(
                 batch.places().stream().allMatch(place -> rig.pods(place.cluster(), "cart:v2") > 0)
                         ? new Verdict.Passed()
@@ -46,7 +46,7 @@ class PodlessClustersTest {
                 rig.specs("cart", Rig.pods(1), Rig.rest()).spread(spread).build());
     }
 
-    private void ends(Release release, Outcome outcome, String image, int standby, int live, int spare) {
+    private void assertEnds(Release release, Outcome outcome, String image, int standby, int live, int spare) {
         assertThat(rig.end(release).outcome()).as(rig::tail).isEqualTo(outcome);
         rig.settled();
         rig.assertClean(STANDBY, "cart", image, standby);
@@ -75,11 +75,11 @@ class PodlessClustersTest {
                 .toList();
     }
 
-    private int line(String words) {
+    private int line(String text) {
         return rig.log.indexOf(rig.log.stream()
-                .filter(each -> each.contains(words))
+                .filter(each -> each.contains(text))
                 .findFirst()
-                .orElseThrow(() -> new AssertionError("never said: " + words + "\n" + rig.tail())));
+                .orElseThrow(() -> new AssertionError("never said: " + text + "\n" + rig.tail())));
     }
 
     @ParameterizedTest
@@ -87,7 +87,7 @@ class PodlessClustersTest {
     @Scenario("zero replicas in some of the clusters")
     void clustersWithoutPodsComeLastAndUnchecked(Spread spread) {
         apps(0, 3, 0);
-        ends(start(spread), Outcome.RELEASED, "cart:v2", 0, 3, 0);
+        assertEnds(start(spread), Outcome.RELEASED, "cart:v2", 0, 3, 0);
         assertThat(checked()).containsExactly(LIVE);
         assertThat(line("CLUSTER_DONE " + LIVE)).isLessThan(line("CLUSTER_STARTED " + STANDBY));
     }
@@ -96,12 +96,12 @@ class PodlessClustersTest {
     @EnumSource(Spread.class)
     void whereNoClusterHasAPodOneCheckComesBeforeAnyChange(Spread spread) {
         apps(0, 0, 0);
-        CompletableFuture<Verdict> asked = new CompletableFuture<>();
-        rig.judge = batch -> asked;
+        CompletableFuture<Verdict> pendingVerdict = new CompletableFuture<>();
+        rig.judge = batch -> pendingVerdict;
         Release release = start(spread);
         rig.until(() -> !rig.checks.isEmpty());
         rig.settled();
-        assertThat(rig.said("WROTE")).as(rig::tail).isFalse();
+        assertThat(rig.hasLogged("WROTE")).as(rig::tail).isFalse();
         assertThat(rig.servers.keySet()).allSatisfy(cluster -> assertThat(
                         rig.stable(cluster, "cart").getMetadata().getLabels())
                 .containsOnlyKeys("app"));
@@ -110,36 +110,36 @@ class PodlessClustersTest {
                 .containsExactly(STANDBY, LIVE, SPARE);
         assertThat(rig.checks.get(0).places())
                 .allSatisfy(place -> assertThat(place.selector()).isEqualTo("app=cart,pod-template-hash="));
-        asked.complete(new Verdict.Passed());
-        ends(release, Outcome.RELEASED, "cart:v2", 0, 0, 0);
+        pendingVerdict.complete(new Verdict.Passed());
+        assertEnds(release, Outcome.RELEASED, "cart:v2", 0, 0, 0);
         assertThat(rig.checks).hasSize(1);
     }
 
     @ParameterizedTest
     @EnumSource(OnFailure.class)
-    void aNoBeforeAnyChangeChangesNothing(OnFailure policy) {
+    void rejectionBeforeAnyChangeLeavesClustersUntouched(OnFailure policy) {
         apps(0, 0, 0);
         Release release = rig.start(rig.specs("cart", Rig.rest())
                 .onFailure(policy)
                 .maxFailedClusters(1)
                 .build());
         if (policy == OnFailure.PAUSE) {
-            rig.untilSaid("PAUSED");
+            rig.untilLogged("PAUSED");
             release.command(Command.ROLL_BACK_NOW, "alice");
         }
-        ends(release, policy == OnFailure.CONTINUE ? Outcome.PARTLY : Outcome.ROLLED_BACK, "cart:v1", 0, 0, 0);
+        assertEnds(release, policy == OnFailure.CONTINUE ? Outcome.PARTLY : Outcome.ROLLED_BACK, "cart:v1", 0, 0, 0);
         assertThat(rig.checks).hasSize(1);
     }
 
     @Test
-    void whatWasGoodEnoughNowhereDoesNotComeToClustersWithoutPods() {
+    void versionRejectedEverywhereSkipsPodlessClusters() {
         apps(0, 3, 0);
         rig.judge = batch -> CompletableFuture.completedFuture(new Verdict.Rejected("errors"));
         Release release = rig.start(rig.specs("cart", Rig.pods(1), Rig.rest())
                 .onFailure(OnFailure.CONTINUE)
                 .maxFailedClusters(1)
                 .build());
-        ends(release, Outcome.PARTLY, "cart:v1", 0, 3, 0);
+        assertEnds(release, Outcome.PARTLY, "cart:v1", 0, 3, 0);
     }
 
     @ParameterizedTest
@@ -147,10 +147,10 @@ class PodlessClustersTest {
     void aClusterThatIsScaledToZeroBeforeItsTurnNeedsNoCheck(Spread spread) {
         apps(2, 3, 2);
         Release release = start(spread);
-        rig.untilSaid("STARTED");
+        rig.untilLogged("STARTED");
         rig.servers.get(STANDBY).scale(Rig.OWNER, Kind.DEPLOYMENT, Rig.NS, "cart", 0);
         rig.servers.get(SPARE).scale(Rig.OWNER, Kind.DEPLOYMENT, Rig.NS, "cart", 0);
-        ends(release, Outcome.RELEASED, "cart:v2", 0, 3, 0);
+        assertEnds(release, Outcome.RELEASED, "cart:v2", 0, 3, 0);
         assertThat(checked()).containsExactly(LIVE);
     }
 
@@ -158,41 +158,41 @@ class PodlessClustersTest {
     void aClusterThatGetsPodsBeforeItsTurnIsChecked() {
         apps(0, 3, 0);
         Release release = start(Spread.SEQUENCE);
-        rig.untilSaid("BATCH_REACHED " + LIVE);
+        rig.untilLogged("BATCH_REACHED " + LIVE);
         rig.servers.get(SPARE).scale(Rig.OWNER, Kind.DEPLOYMENT, Rig.NS, "cart", 2);
-        ends(release, Outcome.RELEASED, "cart:v2", 0, 3, 2);
+        assertEnds(release, Outcome.RELEASED, "cart:v2", 0, 3, 2);
         assertThat(checked()).containsExactly(LIVE, SPARE);
     }
 
     @Test
-    void aProcessThatDiesBetweenThemIsFollowedByOneThatAsksNothingMore() {
+    void resumingAtPodlessClustersRunsNoFurtherChecks() {
         apps(0, 3, 0);
         Release first = start(Spread.SEQUENCE);
-        rig.untilSaid("CLUSTER_STARTED " + STANDBY);
+        rig.untilLogged("CLUSTER_STARTED " + STANDBY);
         first.detach();
         int checks = rig.checks.size();
-        Release second = rig.again(rig.specs("cart", Rig.pods(1), Rig.rest()).build());
-        ends(second, Outcome.RELEASED, "cart:v2", 0, 3, 0);
+        Release second = rig.rerun(rig.specs("cart", Rig.pods(1), Rig.rest()).build());
+        assertEnds(second, Outcome.RELEASED, "cart:v2", 0, 3, 0);
         assertThat(rig.checks).hasSize(checks);
     }
 
     @Test
-    void whereTheVersionRunsInPodsAlreadyNothingIsAskedForTheOthers() {
+    void noCheckRunsIfOtherClustersAlreadyRunTheVersion() {
         apps(0, 3, 0);
         rig.setImage(LIVE, "cart", "cart:v2");
         rig.settled();
-        ends(start(Spread.SEQUENCE), Outcome.RELEASED, "cart:v2", 0, 3, 0);
+        assertEnds(start(Spread.SEQUENCE), Outcome.RELEASED, "cart:v2", 0, 3, 0);
         assertThat(rig.checks).isEmpty();
     }
 
     @Test
-    void promoteNowTakesClustersWithoutPodsAtOnce() {
+    void promoteNowIncludesPodlessClusters() {
         apps(0, 3, 0);
         rig.judge = batch -> new CompletableFuture<>();
         Release release = start(Spread.SEQUENCE);
         rig.until(() -> !rig.checks.isEmpty());
         rig.invariants.permit(LIVE, "cart", Integer.MAX_VALUE);
         release.command(Command.PROMOTE_NOW, "alice");
-        ends(release, Outcome.RELEASED, "cart:v2", 0, 3, 0);
+        assertEnds(release, Outcome.RELEASED, "cart:v2", 0, 3, 0);
     }
 }

@@ -127,7 +127,7 @@ record PartitionStrategy(PodTemplateSpec before, PodTemplateSpec after) implemen
         }
     }
 
-    private record View(AppSnapshot seen, RolloutGoal goal, RolloutTerms terms, StatefulSet stable)
+    private record View(AppSnapshot snapshot, RolloutGoal goal, RolloutTerms terms, StatefulSet stable)
             implements RolloutView {
         @Override
         public Kind<HasMetadata> kind() {
@@ -140,12 +140,12 @@ record PartitionStrategy(PodTemplateSpec before, PodTemplateSpec after) implemen
         }
 
         @Override
-        public RevisionPods old() {
+        public RevisionPods oldPods() {
             return new Pods(0, 0);
         }
 
         @Override
-        public RevisionPods fresh() {
+        public RevisionPods newPods() {
             return new Pods(0, 0);
         }
 

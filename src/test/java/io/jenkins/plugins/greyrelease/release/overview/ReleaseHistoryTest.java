@@ -36,40 +36,40 @@ class ReleaseHistoryTest {
             new Rig(25, "gd9-a", "gd9-b").app("cart", 3).app("pay", 2).settled();
     private final Fleet fleet = rig.fleet(new ControllerProcess());
 
-    private <T> T answer(CompletableFuture<T> asked) {
-        rig.until(asked::isDone);
-        return asked.join();
+    private <T> T await(CompletableFuture<T> future) {
+        rig.until(future::isDone);
+        return future.join();
     }
 
     @Test
-    void tellsWhoReleasedAndWhoRolledBack() {
+    void historyShowsWhoReleasedAndWhoRolledBack() {
         CompletableFuture<Verdict> first = new CompletableFuture<>();
         rig.judge = batch -> first;
         Release release = rig.start(rig.specs("cart", Rig.pods(1), Rig.rest()).build());
         rig.until(() -> !rig.checks.isEmpty());
-        answer(release.command(Command.PAUSE, "alice"));
-        answer(release.command(Command.RESUME, "bob"));
+        await(release.command(Command.PAUSE, "alice"));
+        await(release.command(Command.RESUME, "bob"));
         first.complete(new Verdict.Passed());
         rig.end(release);
         Release second = rig.start(
                 rig.specs("pay", Rig.pods(1), Rig.rest()).image("pay:v3").build());
-        rig.until(() -> rig.said("BATCH_REACHED gd9-a batch 1: 1 pod of canary pay"));
-        answer(second.command(Command.ROLL_BACK_NOW, "carol"));
+        rig.until(() -> rig.hasLogged("BATCH_REACHED gd9-a batch 1: 1 pod of canary pay"));
+        await(second.command(Command.ROLL_BACK_NOW, "carol"));
         rig.end(second);
 
         List<PastRelease> all =
-                answer(ReleaseHistory.of(fleet, Optional.empty())).releases();
+                await(ReleaseHistory.of(fleet, Optional.empty())).releases();
         assertThat(all).extracting(PastRelease::key).containsExactly(CART, new AppKey("shop", "pay"));
         PastRelease cart = all.get(0);
         assertThat(cart.by()).isEqualTo("run shop/cart#7");
-        assertThat(cart.what().orElseThrow().from()).containsExactly("cart:v1");
-        assertThat(cart.what().orElseThrow().to()).containsExactly("cart:v2");
+        assertThat(cart.beginning().orElseThrow().from()).containsExactly("cart:v1");
+        assertThat(cart.beginning().orElseThrow().to()).containsExactly("cart:v2");
         assertThat(cart.clusters()).isEqualTo(Map.of("gd9-a", Stage.NEW, "gd9-b", Stage.NEW));
-        assertThat(cart.deeds()).extracting(Deed::text).containsExactly("paused by alice", "resumed by bob");
+        assertThat(cart.actions()).extracting(Deed::text).containsExactly("paused by alice", "resumed by bob");
         assertThat(cart.end().orElseThrow().outcome()).isEqualTo("released");
         PastRelease pay = all.get(1);
         assertThat(pay.end()).map(End::reason).contains("rolled back by carol");
-        assertThat(pay.deeds())
+        assertThat(pay.actions())
                 .extracting(Deed::text)
                 .containsExactly("rolls back in all clusters: rolled back by carol");
         assertThat(pay.clusters()).isEqualTo(Map.of("gd9-a", Stage.OLD));
@@ -85,14 +85,14 @@ class ReleaseHistoryTest {
                     .image("cart:v" + (checks + 2))
                     .build());
             rig.until(() -> rig.checks.size() > checks);
-            answer(release.command(Command.PAUSE, "alice"));
-            answer(release.command(Command.RESUME, "bob"));
-            answer(release.command(last, "carol"));
+            await(release.command(Command.PAUSE, "alice"));
+            await(release.command(Command.RESUME, "bob"));
+            await(release.command(last, "carol"));
             rig.end(release);
         }
         rig.judge = batch -> CompletableFuture.completedFuture(new Verdict.Passed());
         rig.end(rig.start(rig.specs("cart", Rig.rest()).image("cart:v9").build()));
-        String lines = answer(ReleaseRecord.events(rig.port("gd9-a"), "shop", "cart"));
+        String lines = await(ReleaseRecord.events(rig.port("gd9-a"), "shop", "cart"));
 
         List<String> facts = facts(lines, line -> {});
 
@@ -119,9 +119,10 @@ class ReleaseHistoryTest {
                 new ConfigMapBuilder().addToData(ReleaseRecord.EVENTS, edited).build());
         List<String> facts = new ArrayList<>();
         for (PastRelease past : PastRelease.of(CART, Map.of("gd9-a", record))) {
-            facts.add(past.what() + " " + past.clusters() + " " + past.end().map(End::reason));
+            facts.add(
+                    past.beginning() + " " + past.clusters() + " " + past.end().map(End::reason));
             facts.add("end " + past.end().orElseThrow().outcome());
-            past.deeds().forEach(deed -> facts.add("deed " + deed.at()));
+            past.actions().forEach(deed -> facts.add("deed " + deed.at()));
             record.of(past.release()).stream()
                     .filter(event -> !event.is(Kind.ENDED))
                     .forEach(event -> event.actor().ifPresent(actor -> facts.add("actor " + actor)));
@@ -130,29 +131,29 @@ class ReleaseHistoryTest {
     }
 
     @Test
-    void aRollbackOfAnEarlierReleaseIsNews() {
+    void sinceIncludesOlderReleaseWithRecentRollback() {
         rig.judge = batch -> new CompletableFuture<>();
         Release release = rig.start(rig.specs("cart", Rig.pods(1), Rig.rest()).build());
         rig.until(() -> !rig.checks.isEmpty());
         rig.time.advance(Duration.ofHours(1));
         Instant tonight = rig.time.now();
-        assertThat(answer(ReleaseHistory.of(fleet, Optional.empty()))
+        assertThat(await(ReleaseHistory.of(fleet, Optional.empty()))
                         .since(tonight)
                         .releases())
                 .as("under way")
                 .hasSize(1);
-        answer(release.command(Command.ROLL_BACK_NOW, "carol"));
+        await(release.command(Command.ROLL_BACK_NOW, "carol"));
         rig.end(release);
-        ReleaseHistory history = answer(ReleaseHistory.of(fleet, Optional.empty()));
+        ReleaseHistory history = await(ReleaseHistory.of(fleet, Optional.empty()));
         assertThat(history.since(tonight).releases()).hasSize(1);
         assertThat(history.since(rig.time.now().plusSeconds(60)).releases()).isEmpty();
     }
 
     @Test
-    void aClusterThatDoesNotAnswerIsNamedAndTheOthersTell() {
+    void unreachableClusterIsReportedAndOthersProvideHistory() {
         rig.end(rig.start(rig.specs("cart", Rig.rest()).build()));
         rig.ports.get("gd9-a").down();
-        ReleaseHistory history = answer(ReleaseHistory.of(fleet, Optional.of(CART)));
+        ReleaseHistory history = await(ReleaseHistory.of(fleet, Optional.of(CART)));
         assertThat(history.errors()).containsOnlyKeys("gd9-a");
         assertThat(history.releases()).hasSize(1);
     }
@@ -160,7 +161,7 @@ class ReleaseHistoryTest {
     @Test
     void marksAppsWhoseClustersRunDifferentVersions() {
         rig.end(rig.start(rig.specs("cart", Rig.rest()).clusters("gd9-b").build()));
-        FleetVersions versions = answer(FleetVersions.of(fleet));
+        FleetVersions versions = await(FleetVersions.of(fleet));
         assertThat(versions.apps())
                 .filteredOn(FleetVersions.AppVersions::drifts)
                 .singleElement()
@@ -172,7 +173,7 @@ class ReleaseHistoryTest {
     }
 
     @Test
-    void aFinishedRollbackHasTheSameOutcomeWithEitherWord() {
+    void restoredAndReleasedMapToTheSameOutcome() {
         String lines = """
                 {"at":"2026-01-05T10:00:01Z","release":"old11","kind":"ENDED","text":"release old11: RELEASED"}
                 {"at":"2026-01-06T10:00:01Z","release":"new22","kind":"ENDED","text":"release new22: RESTORED"}
@@ -200,10 +201,10 @@ class ReleaseHistoryTest {
                 new ConfigMapBuilder().addToData(ReleaseRecord.EVENTS, lines).build());
         List<PastRelease> releases = PastRelease.of(CART, Map.of("gd9-a", record));
         assertThat(releases).extracting(PastRelease::release).containsExactly("old11", "new22");
-        assertThat(releases.get(0).what()).isEmpty();
+        assertThat(releases.get(0).beginning()).isEmpty();
         assertThat(releases.get(0).clusters()).isEqualTo(Map.of("gd9-a", Stage.NEW));
-        assertThat(releases.get(1).what().orElseThrow().to()).containsExactly("shop/cart:2");
-        assertThat(releases.get(1).what().orElseThrow().plan()).isEqualTo("1f2e3d4c5b6a7988");
+        assertThat(releases.get(1).beginning().orElseThrow().to()).containsExactly("shop/cart:2");
+        assertThat(releases.get(1).beginning().orElseThrow().plan()).isEqualTo("1f2e3d4c5b6a7988");
         assertThat(releases.get(1).end().orElseThrow())
                 .extracting(End::outcome, End::reason)
                 .containsExactly("rolled-back", "check failed: errors");

@@ -29,11 +29,11 @@ import org.junit.jupiter.api.Test;
 /** Tests the overview that an observer gets from the clusters alone while another process runs the release. */
 class ReleaseOverviewTest {
     /** The maximum age of the overview. */
-    private static final Duration SOON = Duration.ofSeconds(2);
+    private static final Duration MAX_AGE = Duration.ofSeconds(2);
 
     private final Rig rig =
             new Rig(24, "gd9-a", "gd9-b", "nh-a").app("cart", 4).app("pay", 2).settled();
-    private final ControllerProcess driver = new ControllerProcess();
+    private final ControllerProcess owner = new ControllerProcess();
     private final FleetWatch watch = new FleetWatch(rig.fleet(new ControllerProcess()), Optional.empty(), rig.time);
     private final CompletableFuture<Verdict> verdict = new CompletableFuture<>();
 
@@ -42,10 +42,10 @@ class ReleaseOverviewTest {
         watch.close();
     }
 
-    private Release begun(String app) {
+    private Release start(String app) {
         rig.judge = batch -> verdict;
         watch.start();
-        return rig.rollouts(driver)
+        return rig.rollouts(owner)
                 .start(
                         rig.specs(app, Rig.pods(1), Rig.rest())
                                 .onFailure(OnFailure.PAUSE)
@@ -54,7 +54,7 @@ class ReleaseOverviewTest {
                         IfBusy.REFUSE);
     }
 
-    private ReleaseOverview seen() {
+    private ReleaseOverview overview() {
         List<ReleaseOverview> all = ReleaseOverview.of(watch.now(), rig.time.now());
         assertThat(all).hasSize(1);
         return all.get(0);
@@ -62,20 +62,20 @@ class ReleaseOverviewTest {
 
     private void untilCheck() {
         rig.until(() -> !rig.checks.isEmpty());
-        rig.time.advance(SOON);
+        rig.time.advance(MAX_AGE);
     }
 
     @Test
-    void saysWhatItWaitsForAndSinceWhen() {
-        begun("cart");
-        rig.untilSaid("BATCH_STARTED gd9-a");
-        rig.time.advance(SOON);
-        assertThat(seen().waiting().reason()).isEqualTo(Reason.PODS);
+    void showsWaitReasonAndStartTime() {
+        start("cart");
+        rig.untilLogged("BATCH_STARTED gd9-a");
+        rig.time.advance(MAX_AGE);
+        assertThat(overview().waiting().reason()).isEqualTo(Reason.PODS);
         rig.until(() -> !rig.checks.isEmpty());
         Instant begins = rig.time.now();
-        rig.time.advance(SOON);
+        rig.time.advance(MAX_AGE);
 
-        ReleaseOverview release = seen();
+        ReleaseOverview release = overview();
         assertThat(release.waiting())
                 .isEqualTo(new Waiting(
                         Reason.CHECK, Optional.of(begins), "gd9-a: check of batch 1 of 2", "check of batch 1 of 2"));
@@ -85,99 +85,99 @@ class ReleaseOverviewTest {
         assertThat(release.clusters())
                 .extracting(ClusterProgress::stage)
                 .containsExactly(Stage.UNDER_WAY, Stage.TO_COME, Stage.TO_COME);
-        assertThat(release.clusters().get(0).fresh()).isEqualTo(new ClusterProgress.Pods(1, 1));
+        assertThat(release.clusters().get(0).newPods()).isEqualTo(new ClusterProgress.Pods(1, 1));
     }
 
     @Test
-    void aCheckThatHasPassedIsNotWaitedForWhileTheNextBatchComesUp() {
-        begun("cart");
+    void passedCheckIsNotShownWhileNextBatchStarts() {
+        start("cart");
         rig.until(() -> !rig.checks.isEmpty());
         rig.time.advance(Duration.ofMinutes(1));
         verdict.complete(new Verdict.Passed());
-        rig.untilSaid("BATCH_STARTED gd9-a batch 2");
-        rig.time.advance(SOON);
-        assertThat(seen().waiting().reason()).isEqualTo(Reason.PODS);
-        assertThat(seen().waiting().text()).isEqualTo("gd9-a: pods of batch 2 of 2");
+        rig.untilLogged("BATCH_STARTED gd9-a batch 2");
+        rig.time.advance(MAX_AGE);
+        assertThat(overview().waiting().reason()).isEqualTo(Reason.PODS);
+        assertThat(overview().waiting().text()).isEqualTo("gd9-a: pods of batch 2 of 2");
     }
 
     @Test
-    void aHandOverIsTold() {
+    void handOverIsShown() {
         verdict.complete(new Verdict.Passed());
-        begun("cart");
-        rig.untilSaid("pause cart for the hand-over");
-        driver.die(); // Without the kill, the hand-over would end before the next poll.
-        rig.time.advance(SOON);
-        assertThat(seen().waiting().text()).contains("gd9-a", "hand-over");
+        start("cart");
+        rig.untilLogged("pause cart for the hand-over");
+        owner.die(); // Without the kill, the hand-over would end before the next poll.
+        rig.time.advance(MAX_AGE);
+        assertThat(overview().waiting().text()).contains("gd9-a", "hand-over");
     }
 
     @Test
-    void clustersThatAreDoneAreTold() {
+    void finishedClustersAreShown() {
         verdict.complete(new Verdict.Passed());
-        begun("cart");
-        rig.untilSaid("BATCH_STARTED gd9-b");
-        rig.time.advance(SOON);
-        assertThat(seen().clusters())
+        start("cart");
+        rig.untilLogged("BATCH_STARTED gd9-b");
+        rig.time.advance(MAX_AGE);
+        assertThat(overview().clusters())
                 .extracting(ClusterProgress::stage)
                 .containsExactly(Stage.NEW, Stage.UNDER_WAY, Stage.TO_COME);
     }
 
     @Test
-    void namesThoseWhoseVoteIsMissing() {
-        Release release = begun("cart");
+    void pendingApproversAreShown() {
+        Release release = start("cart");
         untilCheck();
         Desk desk = new Desk(rig.time);
         desk.ballot = new VoteSubject(release.id(), "cart", "plan", "cart:v2", "1/2", "gd9-a");
-        desk.onKept = (record, news) -> release.approval(ApprovalNotes.note(record, news));
+        desk.onStored = (record, news) -> release.approval(ApprovalNotes.note(record, news));
         desk.run(Map.of("message", "Go on?", "approvers", "shop-leads")).start();
-        rig.time.advance(SOON);
-        assertThat(seen().waiting().text()).isEqualTo("gd9-a: vote of shop-leads on batch 1 of 2");
-        assertThat(seen().waiting().reason()).isEqualTo(Reason.VOTE);
+        rig.time.advance(MAX_AGE);
+        assertThat(overview().waiting().text()).isEqualTo("gd9-a: vote of shop-leads on batch 1 of 2");
+        assertThat(overview().waiting().reason()).isEqualTo(Reason.VOTE);
     }
 
     @Test
-    void showsAnEditByHandAlsoIfNobodyDrives() {
-        begun("cart");
+    void manualEditIsShownEvenWithoutOwner() {
+        start("cart");
         untilCheck();
-        driver.die();
+        owner.die();
         rig.setImage("gd9-a", "cart", "cart:hotfix");
-        rig.time.advance(SOON);
-        assertThat(seen().waiting().reason()).isEqualTo(Reason.DECISION);
-        assertThat(seen().waiting().text())
+        rig.time.advance(MAX_AGE);
+        assertThat(overview().waiting().reason()).isEqualTo(Reason.DECISION);
+        assertThat(overview().waiting().text())
                 .contains("gd9-a: somebody changed the image of deployment/cart to cart:hotfix");
     }
 
     @Test
-    void aDriverThatIsKilledIsQuietAndThenDead() {
-        begun("cart");
+    void killedOwnerIsQuietAndThenDead() {
+        start("cart");
         untilCheck();
-        assertThat(seen().driver().state(rig.time.now())).isEqualTo(Driver.State.ALIVE);
-        driver.die();
+        assertThat(overview().driver().state(rig.time.now())).isEqualTo(Driver.State.ALIVE);
+        owner.die();
         rig.time.advance(Duration.ofSeconds(13));
-        assertThat(seen().driver().state(rig.time.now())).isEqualTo(Driver.State.QUIET);
+        assertThat(overview().driver().state(rig.time.now())).isEqualTo(Driver.State.QUIET);
         rig.time.advance(Duration.ofSeconds(18));
-        assertThat(seen().driver().state(rig.time.now())).isEqualTo(Driver.State.DEAD);
-        assertThat(seen().waiting().reason()).isEqualTo(Reason.DRIVER);
-        assertThat(seen().waiting().text()).isEqualTo("nobody drives it: test has died");
+        assertThat(overview().driver().state(rig.time.now())).isEqualTo(Driver.State.DEAD);
+        assertThat(overview().waiting().reason()).isEqualTo(Reason.DRIVER);
+        assertThat(overview().waiting().text()).isEqualTo("nobody drives it: test has died");
     }
 
     @Test
-    void aPauseWhoseProcessHasEndedIsNoAccident() {
-        Release release = begun("cart");
+    void ownerlessPausedReleaseShowsThePauseReason() {
+        Release release = start("cart");
         untilCheck();
         release.command(Release.Command.PAUSE, "alice");
-        rig.time.advance(SOON);
+        rig.time.advance(MAX_AGE);
         release.detach();
-        rig.time.advance(SOON);
-        assertThat(seen().waiting().reason()).isEqualTo(Reason.DRIVER);
-        assertThat(seen().waiting().text()).isEqualTo("nobody drives it: paused by alice");
-        assertThat(seen().waiting().since()).isPresent();
+        rig.time.advance(MAX_AGE);
+        assertThat(overview().waiting().reason()).isEqualTo(Reason.DRIVER);
+        assertThat(overview().waiting().text()).isEqualTo("nobody drives it: paused by alice");
+        assertThat(overview().waiting().since()).isPresent();
     }
 
     @Test
-    void whoeverGoesOnWithItDoesNotHideWhoBeganIt() {
-        begun("cart");
+    void originIsKeptAfterAnotherProcessResumes() {
+        start("cart");
         untilCheck();
-        driver.die();
+        owner.die();
         rig.time.advance(Duration.ofMinutes(1));
         verdict.complete(new Verdict.Passed());
         rig.rollouts(new ControllerProcess())
@@ -187,14 +187,14 @@ class ReleaseOverviewTest {
                                 .build(),
                         rig,
                         IfBusy.REFUSE);
-        rig.untilSaid("BATCH_STARTED gd9-b");
-        rig.time.advance(SOON);
-        assertThat(seen().origin().orElseThrow().by()).isEqualTo("run shop/cart#7");
+        rig.untilLogged("BATCH_STARTED gd9-b");
+        rig.time.advance(MAX_AGE);
+        assertThat(overview().origin().orElseThrow().by()).isEqualTo("run shop/cart#7");
     }
 
     @Test
-    void clustersThatWereNotReadAreNotSaidToWait() {
-        begun("cart");
+    void unreadClustersAreShownAsUnseen() {
+        start("cart");
         untilCheck();
         ReleaseOverview release =
                 ReleaseOverview.of(watch.now().subList(0, 1), rig.time.now()).get(0);
@@ -204,8 +204,8 @@ class ReleaseOverviewTest {
     }
 
     @Test
-    void nothingIsSaidOfAClusterThatDoesNotAnswer() {
-        begun("cart");
+    void unreachableClusterIsShownAsUnseen() {
+        start("cart");
         untilCheck();
         rig.ports.get("gd9-b").down();
         try (FleetWatch late = new FleetWatch(rig.fleet(new ControllerProcess()), Optional.empty(), rig.time)) {
@@ -223,11 +223,11 @@ class ReleaseOverviewTest {
         rig.images.get("nh-a").set("cart:v2", ImageBehaviour.NORMAL.neverReady());
         rig.judge = batch -> verdict;
         watch.start();
-        rig.rollouts(driver)
+        rig.rollouts(owner)
                 .start(rig.specs("cart", Rig.rest()).spread(Spread.EVEN).build(), rig, IfBusy.REFUSE);
-        rig.untilSaid("BATCH_REACHED gd9-b");
+        rig.untilLogged("BATCH_REACHED gd9-b");
         rig.time.advance(Duration.ofSeconds(20));
-        assertThat(seen().waiting().text()).isEqualTo("nh-a: pods of batch 1 of 1");
+        assertThat(overview().waiting().text()).isEqualTo("nh-a: pods of batch 1 of 1");
 
         rig.ports.get("nh-a").down();
         try (FleetWatch late = new FleetWatch(rig.fleet(new ControllerProcess()), Optional.empty(), rig.time)) {
@@ -242,47 +242,47 @@ class ReleaseOverviewTest {
     }
 
     @Test
-    void aClusterThatRefusesAndOneThatIsSilentAreToldWithTheTimeSince() {
-        begun("cart");
+    void connectionErrorsAndTimeoutsAreShownWithStartTime() {
+        start("cart");
         untilCheck();
         Instant down = rig.time.now();
         rig.ports.get("gd9-a").down();
-        rig.time.advance(SOON);
+        rig.time.advance(MAX_AGE);
         ClusterReading refuses = watch.now().get(0);
-        assertThat(refuses.silence().orElseThrow().why()).startsWith("list deployments: ");
-        assertThat(refuses.silence().orElseThrow().since()).isBetween(down, down.plus(SOON));
-        assertThat(seen().waiting().reason()).as("what was known stays").isEqualTo(Reason.CLUSTER);
+        assertThat(refuses.silence().orElseThrow().reason()).startsWith("list deployments: ");
+        assertThat(refuses.silence().orElseThrow().since()).isBetween(down, down.plus(MAX_AGE));
+        assertThat(overview().waiting().reason()).as("what was known stays").isEqualTo(Reason.CLUSTER);
         rig.ports.get("gd9-a").up();
-        rig.time.advance(SOON);
+        rig.time.advance(MAX_AGE);
         assertThat(watch.now().get(0).silence()).isEmpty();
-        assertThat(seen().waiting().reason()).isEqualTo(Reason.CHECK);
+        assertThat(overview().waiting().reason()).isEqualTo(Reason.CHECK);
 
-        rig.ports.get("gd9-a").begin(Fault.always(call -> true, new FaultEffect.LoseRequest()));
+        rig.ports.get("gd9-a").start(Fault.always(call -> true, new FaultEffect.LoseRequest()));
         rig.time.advance(Duration.ofSeconds(10));
         ClusterReading silent = watch.now().get(0);
-        assertThat(silent.silence().orElseThrow().why()).isEmpty();
+        assertThat(silent.silence().orElseThrow().reason()).isEmpty();
         assertThat(Duration.between(silent.silence().orElseThrow().since(), rig.time.now()))
                 .isBetween(Duration.ofSeconds(8), Duration.ofSeconds(10));
         rig.time.advance(Duration.ofMinutes(1));
-        assertThat(seen().driver().state(rig.time.now()))
+        assertThat(overview().driver().state(rig.time.now()))
                 .as("nobody knows better")
                 .isEqualTo(Driver.State.ALIVE);
-        assertThat(seen().waiting().reason()).isEqualTo(Reason.CLUSTER);
+        assertThat(overview().waiting().reason()).isEqualTo(Reason.CLUSTER);
     }
 
     @Test
-    void aPauseAndFailingPodsHaveTheirReason() {
+    void pauseAndFailingPodsAreShownWithReasons() {
         rig.images.get("gd9-a").set("cart:v2", ImageBehaviour.NORMAL.neverReady());
-        Release release = begun("cart");
-        rig.untilSaid("BATCH_STARTED gd9-a");
+        Release release = start("cart");
+        rig.untilLogged("BATCH_STARTED gd9-a");
         rig.time.advance(Duration.ofSeconds(30));
-        assertThat(seen().clusters().get(0).failing())
-                .extracting(FailingPod::why)
+        assertThat(overview().clusters().get(0).failing())
+                .extracting(FailingPod::reason)
                 .containsExactly("runs, but its readiness probe fails (server)");
         release.command(Release.Command.PAUSE, "alice");
-        rig.time.advance(SOON);
-        assertThat(seen().waiting().reason()).isEqualTo(Reason.PAUSED);
-        assertThat(seen().waiting().text()).isEqualTo("paused by alice");
-        assertThat(seen().waiting().since()).isPresent();
+        rig.time.advance(MAX_AGE);
+        assertThat(overview().waiting().reason()).isEqualTo(Reason.PAUSED);
+        assertThat(overview().waiting().text()).isEqualTo("paused by alice");
+        assertThat(overview().waiting().since()).isPresent();
     }
 }

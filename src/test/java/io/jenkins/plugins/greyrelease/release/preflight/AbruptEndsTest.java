@@ -19,7 +19,7 @@ class AbruptEndsTest {
     }
 
     @Test
-    void podsWithoutAHookAreNamedWithTheCommandThatGivesThemOne() {
+    void missingPreStopHookIsReportedWithPatchCommand() {
         assertThat(warnings(BY_PODS, "{containers: [{name: proxy}, {name: cart}], terminationGracePeriodSeconds: 30}"))
                 .singleElement()
                 .asString()
@@ -29,7 +29,7 @@ class AbruptEndsTest {
     }
 
     @Test
-    void aGracePeriodThatIsTooShortForTheHookIsRaisedWithIt() {
+    void patchRaisesTooShortGracePeriod() {
         assertThat(warnings(BY_PODS, "{containers: [{name: cart}], terminationGracePeriodSeconds: 5}"))
                 .singleElement()
                 .asString()
@@ -37,7 +37,7 @@ class AbruptEndsTest {
     }
 
     @Test
-    void nothingIsSaidWhereNoRequestIsAtRisk() {
+    void noWarningIfNoRequestIsAtRisk() {
         assertThat(warnings(BY_PODS, "{containers: [{name: cart, lifecycle: {preStop: {exec: {command: [drain]}}}}]}"))
                 .isEmpty();
         assertThat(warnings(TrafficPolicy.of(true, List.of(50, 1000), List.of()), "{containers: [{name: cart}]}"))

@@ -31,7 +31,7 @@ class TemplateChangesTest {
     }
 
     @Test
-    void imagesAndResourcesAreShownAndOfTheRestOnlyThatItChanged() {
+    void onlyImagesAndResourcesAreShownWithValues() {
         PodTemplateSpec before = template("shop/cart:1", "s3cret", "64Mi").build();
         PodTemplateSpec after = template("shop/cart:2", "0ther", "128Mi")
                 .editSpec()

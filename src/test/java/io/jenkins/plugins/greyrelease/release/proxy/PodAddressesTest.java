@@ -28,11 +28,11 @@ class PodAddressesTest {
     }
 
     private static String resolved(String rules, String... endpoints) throws JsonProcessingException {
-        return new PodAddresses("shop", List.of(CART), List.of(slice(String.join(", ", endpoints)))).in(rules);
+        return new PodAddresses("shop", List.of(CART), List.of(slice(String.join(", ", endpoints)))).resolveIn(rules);
     }
 
     @Test
-    void aServiceBecomesItsReadyPodsOnThePortThatItsOwnPortLeadsTo() throws JsonProcessingException {
+    void serviceResolvesToReadyPodsOnTargetPort() throws JsonProcessingException {
         String rules = "{\"cart\": {\"release\": {\"id\": \"x7f2\", \"canary\": [\"cart.shop.svc:81\"]},"
                 + " \"endpoints\": [\"cart:80\", \"10.9.9.9:80\", \"cart.other.svc:80\"]}}";
         assertThat(resolved(rules, endpoint("10.0.0.1", true, true), endpoint("10.0.0.2", false, true)))
@@ -41,7 +41,7 @@ class PodAddressesTest {
     }
 
     @Test
-    void podsThatAreToldToEndAreBetterThanNone() throws JsonProcessingException {
+    void servingTerminatingPodsAreUsedIfNoneIsReady() throws JsonProcessingException {
         String rules = "{\"cart\": {\"endpoints\": [\"cart:80\"]}}";
         assertThat(resolved(rules, endpoint("fd00::1", false, true), endpoint("fd00::2", false, false)))
                 .contains("[\"[fd00::1]:8080\"]");
@@ -49,7 +49,7 @@ class PodAddressesTest {
         EndpointSlice none = slice("");
         none.setPorts(null);
         none.setEndpoints(null);
-        assertThat(new PodAddresses("shop", List.of(CART), List.of(none)).in(rules))
+        assertThat(new PodAddresses("shop", List.of(CART), List.of(none)).resolveIn(rules))
                 .contains("\"endpoints\":[]");
         assertThat(resolved("{\"cart\": {\"endpoints\": [\"gone:80\"]}}")).contains("\"endpoints\":[]");
     }

@@ -53,15 +53,15 @@ class ProxyExamplesTest {
 
     private static final int USERS = 10_000;
     /** The number of pipelined requests that fit into one connection's buffers, with their responses. */
-    private static final int AT_ONCE = 100;
+    private static final int PIPELINE_DEPTH = 100;
 
-    private static final List<String> FIRST =
+    private static final List<String> FIRST_NAMES =
             List.of("ada", "bo", "chen", "fatima", "ivan", "kofi", "lena", "mei", "pia", "tom");
-    private static final List<String> LAST =
+    private static final List<String> LAST_NAMES =
             List.of("berg", "diaz", "garcia", "haas", "ito", "kim", "lin", "okafor", "rossi", "wang");
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final HttpServer stable = pod("stable");
     private final HttpServer canary = pod("canary");
@@ -95,7 +95,7 @@ class ProxyExamplesTest {
     @Test
     void nginxSendsEachRequestToItsVersion() throws Exception {
         install("nginx", "/usr/lib/nginx/modules/ngx_http_lua_module.so");
-        Files.writeString(folder.resolve("main.conf"), """
+        Files.writeString(directory.resolve("main.conf"), """
             load_module /usr/lib/nginx/modules/ndk_http_module.so;
             load_module /usr/lib/nginx/modules/ngx_http_lua_module.so;
             %s
@@ -112,18 +112,18 @@ class ProxyExamplesTest {
               include %2$s/nginx.conf;
             }
             """.formatted(
-                        "root".equals(System.getProperty("user.name")) ? "user root;" : "", folder));
-        start("nginx", "-c", folder + "/main.conf", "-e", folder + "/error.log");
+                        "root".equals(System.getProperty("user.name")) ? "user root;" : "", directory));
+        start("nginx", "-c", directory + "/main.conf", "-e", directory + "/error.log");
         eachRequestGetsItsVersion();
-        whoOnceMetTheNewVersionStaysOnItWhateverTheIdIs();
+        assertUsersStayOnNewVersionAsShareGrows();
     }
 
     @Test
     void haproxySendsEachRequestToItsVersion() throws Exception {
         install("haproxy", "/usr/lib/x86_64-linux-gnu/lua/5.3/cjson.so");
-        start("haproxy", "-D", "-f", folder + "/haproxy.cfg", "-p", folder + "/pid");
+        start("haproxy", "-D", "-f", directory + "/haproxy.cfg", "-p", directory + "/pid");
         eachRequestGetsItsVersion();
-        whoOnceMetTheNewVersionStaysOnItWhateverTheIdIs();
+        assertUsersStayOnNewVersionAsShareGrows();
     }
 
     /** Copies the example files to a writable directory, and writes the rules where they expect them. */
@@ -138,16 +138,16 @@ class ProxyExamplesTest {
         proxy = URI.create("http://127.0.0.1:" + port + "/");
         for (File each : EXAMPLES.toFile().listFiles()) {
             String text = Files.readString(each.toPath())
-                    .replace("/etc/" + program, folder.toString())
-                    .replace("/run/grey", folder.toString())
+                    .replace("/etc/" + program, directory.toString())
+                    .replace("/run/grey", directory.toString())
                     .replace("listen 8000", "listen 127.0.0.1:" + port)
                     .replace("bind :8000", "bind 127.0.0.1:" + port)
                     // The examples reload the rules every second. Shorten that to speed up the test.
                     .replace("core.msleep(1000)", "core.msleep(20)")
                     .replace("ngx.timer.every(1,", "ngx.timer.every(0.02,");
-            Files.writeString(folder.resolve(each.getName()), text);
+            Files.writeString(directory.resolve(each.getName()), text);
         }
-        Files.writeString(folder.resolve("rules.json"), """
+        Files.writeString(directory.resolve("rules.json"), """
             {"cart": {"endpoints": [],
               "release": {"stable": ["127.0.0.1:%d"], "canary": ["127.0.0.1:%d"], "share": 0,
                 "match": [{"in": "header", "name": "X-Canary", "value": "yes"},
@@ -162,11 +162,13 @@ class ProxyExamplesTest {
     private void start(String... command) throws Exception {
         Process started = new ProcessBuilder(command)
                 .redirectErrorStream(true)
-                .redirectOutput(folder.resolve("said").toFile())
+                .redirectOutput(directory.resolve("said").toFile())
                 .start();
         assertThat(started.waitFor(LastResort.MINUTES, TimeUnit.MINUTES)).isTrue();
-        assertThat(started.exitValue()).as(() -> read(folder.resolve("said"))).isZero();
-        process = Long.parseLong(Files.readString(folder.resolve("pid")).strip());
+        assertThat(started.exitValue())
+                .as(() -> read(directory.resolve("said")))
+                .isZero();
+        process = Long.parseLong(Files.readString(directory.resolve("pid")).strip());
     }
 
     private static String read(Path file) {
@@ -178,26 +180,26 @@ class ProxyExamplesTest {
     }
 
     private void eachRequestGetsItsVersion() throws Exception {
-        assertThat(answer("", "")).isEqualTo("stable");
-        assertThat(answer("", "", "X-Canary", "yes")).isEqualTo("canary");
-        assertThat(answer("", "", "X-Canary", "no")).isEqualTo("stable");
-        assertThat(answer("", "", "Cookie", "a=b; canary=1")).isEqualTo("canary");
-        assertThat(answer("?canary=1", "")).isEqualTo("canary");
+        assertThat(servingVersion("", "")).isEqualTo("stable");
+        assertThat(servingVersion("", "", "X-Canary", "yes")).isEqualTo("canary");
+        assertThat(servingVersion("", "", "X-Canary", "no")).isEqualTo("stable");
+        assertThat(servingVersion("", "", "Cookie", "a=b; canary=1")).isEqualTo("canary");
+        assertThat(servingVersion("?canary=1", "")).isEqualTo("canary");
         assertThat(chosen(id -> "{\"order\": {\"uid\": 7}, \"uid\": " + id + "}"))
                 .isEqualTo(chosen(id -> "order=7&uid=" + id))
                 .containsExactlyElementsOf(
                         LongStream.range(FIRST_USER, FIRST_USER + 10).boxed().toList());
-        assertThat(answer("", "{\"uid\": 100, \"more\": \"" + "x".repeat(30_000) + "\"}"))
+        assertThat(servingVersion("", "{\"uid\": 100, \"more\": \"" + "x".repeat(30_000) + "\"}"))
                 .isEqualTo("stable");
     }
 
-    private void whoOnceMetTheNewVersionStaysOnItWhateverTheIdIs() throws Exception {
+    private void assertUsersStayOnNewVersionAsShareGrows() throws Exception {
         Set<String> before = Set.of();
         for (int percent : new int[] {5, 30}) {
-            follow(percent);
+            applyRules(percent);
             Set<String> chosen = new HashSet<>();
-            for (int user = 0; user < USERS; user += AT_ONCE) {
-                chosen.addAll(onTheNewVersion(IntStream.range(user, user + AT_ONCE)
+            for (int user = 0; user < USERS; user += PIPELINE_DEPTH) {
+                chosen.addAll(onTheNewVersion(IntStream.range(user, user + PIPELINE_DEPTH)
                         .mapToObj(ProxyExamplesTest::id)
                         .toList()));
             }
@@ -207,12 +209,12 @@ class ProxyExamplesTest {
         }
         // The whole header value is hashed, not only the part after the comma.
         assertThat(Stream.of("Lin, Mei", "Lin, Tom", "Rossi, Mei", "Rossi, Tom", "Ito, Mei", "Ito, Tom")
-                        .filter(id -> answer("", "", "X-User", id).equals("canary")))
+                        .filter(id -> servingVersion("", "", "X-User", id).equals("canary")))
                 .containsExactly("Lin, Tom", "Rossi, Tom", "Ito, Mei");
     }
 
     private static String id(int user) {
-        return FIRST.get(user % 10) + "." + LAST.get(user / 10 % 10) + user / 100 + "@mail.test.example";
+        return FIRST_NAMES.get(user % 10) + "." + LAST_NAMES.get(user / 10 % 10) + user / 100 + "@mail.test.example";
     }
 
     /** Pipelines all requests before reading the first response, because sequential requests would mostly wait. */
@@ -249,7 +251,7 @@ class ProxyExamplesTest {
     }
 
     /** Writes the rules as a release does, and returns when the proxy has applied them. */
-    private void follow(int percent) throws IOException {
+    private void applyRules(int percent) throws IOException {
         TrafficPolicy policy = new TrafficPolicy(
                 true,
                 List.of(),
@@ -275,9 +277,9 @@ class ProxyExamplesTest {
                 .getData()
                 .get(ProxyRules.KEY);
         Files.writeString(
-                folder.resolve("rules.json"),
+                directory.resolve("rules.json"),
                 rules.replace("cart-stable-x7f2:80", address(stable)).replace("cart-canary-x7f2:80", address(canary)));
-        while (!answer("", "", "X-Rules", String.valueOf(percent)).equals("canary")) {
+        while (!servingVersion("", "", "X-Rules", String.valueOf(percent)).equals("canary")) {
             Thread.onSpinWait();
         }
     }
@@ -289,12 +291,12 @@ class ProxyExamplesTest {
     /** Returns the users, out of 100, who get the new version. */
     private List<Long> chosen(LongFunction<String> body) {
         return LongStream.range(FIRST_USER, FIRST_USER + 100)
-                .filter(id -> answer("", body.apply(id)).equals("canary"))
+                .filter(id -> servingVersion("", body.apply(id)).equals("canary"))
                 .boxed()
                 .toList();
     }
 
-    private String answer(String query, String body, String... headers) {
+    private String servingVersion(String query, String body, String... headers) {
         HttpRequest.Builder request =
                 HttpRequest.newBuilder(proxy.resolve("/" + query)).POST(HttpRequest.BodyPublishers.ofString(body));
         if (headers.length > 0) {

@@ -43,7 +43,7 @@ class RulesServerTest {
     }
 
     @Test
-    void whoHasTheRulesGetsTheNextOnesAsSoonAsThereAreSome() {
+    void longPollReturnsAsSoonAsRulesChange() {
         assertThat(get("", "").join().statusCode()).isEqualTo(503);
         CompletableFuture<HttpResponse<String>> first = get("?wait=60", "");
         server.offer("{}");
@@ -57,7 +57,7 @@ class RulesServerTest {
     }
 
     @Test
-    void otherRequestsAreRefusedWithWhatIsAllowed() {
+    void invalidWaitIsRejectedWithAllowedRange() {
         assertThat(get("?wait=90", "").join().statusCode()).isEqualTo(400);
         assertThat(get("?wait=90", "").join().body()).contains("1 to 60 seconds");
     }

@@ -32,21 +32,21 @@ class RemoteCommandTest {
     private final CompletableFuture<Verdict> slow = new CompletableFuture<>();
 
     /** Starts a release and leaves it waiting in its first check. */
-    private Release begun() {
+    private Release startUntilFirstCheck() {
         rig.judge =
                 batch -> batch.batch() == 1 && batch.places().get(0).cluster().equals("gd9-a")
                         ? slow
                         : CompletableFuture.completedFuture(new Verdict.Passed());
         Release release = rig.start(spec);
-        rig.untilSaid("BATCH_REACHED gd9-a batch 1");
+        rig.untilLogged("BATCH_REACHED gd9-a batch 1");
         return release;
     }
 
-    private Answer ask(Command command) {
-        return end(asking(command).ask());
+    private Answer send(Command command) {
+        return end(remoteCommand(command).send());
     }
 
-    private RemoteCommand asking(Command command) {
+    private RemoteCommand remoteCommand(Command command) {
         ReleasesUnderWay now = end(ReleasesUnderWay.find(rig.fleet(new ControllerProcess()), Rig.NS, "cart", rig.time));
         return new RemoteCommand(
                 now.locked().get(0),
@@ -62,11 +62,11 @@ class RemoteCommandTest {
         return future.join();
     }
 
-    private String asked() {
+    private String commandLabel() {
         return Workloads.label(rig.stable("gd9-a", "cart"), ReleaseLabels.ASKED);
     }
 
-    private void ends(Release release, Outcome outcome, String image) {
+    private void assertEnds(Release release, Outcome outcome, String image) {
         assertThat(rig.end(release).outcome()).as(rig::tail).isEqualTo(outcome);
         rig.settled();
         rig.assertClean("gd9-a", "cart", image, 3);
@@ -74,117 +74,117 @@ class RemoteCommandTest {
     }
 
     @Test
-    void whoeverDrivesPausesAndResumesForSomebodyElseAndSaysSoInTheRecord() {
-        Release release = begun();
-        Answer paused = ask(Command.PAUSE);
+    void ownerExecutesRemotePauseAndResumeAndRecordsResponse() {
+        Release release = startUntilFirstCheck();
+        Answer paused = send(Command.PAUSE);
         assertThat(paused).isInstanceOfSatisfying(Answer.Heard.class, heard -> {
             assertThat(heard.holder()).startsWith("test/");
             assertThat(heard.words())
                     .hasValueSatisfying(words -> assertThat(words).contains("is paused"));
         });
-        assertThat(asked()).isEmpty();
+        assertThat(commandLabel()).isEmpty();
         assertThat(Workloads.label(rig.stable("gd9-a", "cart"), ReleaseLabels.PAUSED))
                 .isEqualTo("person_Alice-B");
         slow.complete(new Verdict.Passed());
         rig.time.advance(Duration.ofMinutes(5));
         assertThat(rig.pods("gd9-a", "cart:v2")).isEqualTo(1);
 
-        assertThat(ask(Command.RESUME)).isInstanceOf(Answer.Heard.class);
-        ends(release, Outcome.RELEASED, "cart:v2");
+        assertThat(send(Command.RESUME)).isInstanceOf(Answer.Heard.class);
+        assertEnds(release, Outcome.RELEASED, "cart:v2");
     }
 
     @Test
-    void whoeverDrivesTakesItBackForSomebodyElse() {
-        Release release = begun();
-        assertThat(ask(Command.ROLL_BACK_NOW)).isInstanceOfSatisfying(Answer.Heard.class, heard -> assertThat(
+    void ownerExecutesRemoteRollback() {
+        Release release = startUntilFirstCheck();
+        assertThat(send(Command.ROLL_BACK_NOW)).isInstanceOfSatisfying(Answer.Heard.class, heard -> assertThat(
                         heard.words().orElseThrow())
                 .contains("rolls back"));
-        ends(release, Outcome.ROLLED_BACK, "cart:v1");
+        assertEnds(release, Outcome.ROLLED_BACK, "cart:v1");
     }
 
     @Test
-    void whatCannotBeDoneIsRefusedInTheRecordAndTheOrderIsGone() {
-        Release release = begun();
-        assertThat(ask(Command.RESUME)).isInstanceOfSatisfying(Answer.Heard.class, heard -> assertThat(
+    void invalidCommandIsRejectedAndItsLabelRemoved() {
+        Release release = startUntilFirstCheck();
+        assertThat(send(Command.RESUME)).isInstanceOfSatisfying(Answer.Heard.class, heard -> assertThat(
                         heard.words().orElseThrow())
                 .startsWith("refused: ")
                 .contains("is not paused"));
-        assertThat(asked()).isEmpty();
+        assertThat(commandLabel()).isEmpty();
         slow.complete(new Verdict.Passed());
-        ends(release, Outcome.RELEASED, "cart:v2");
+        assertEnds(release, Outcome.RELEASED, "cart:v2");
     }
 
     @Test
-    void anOrderThatNobodyHearsSinceNobodyDrivesIsObeyedByWhoeverComesNext() {
-        Release first = begun();
+    void commandWithoutOwnerIsExecutedByNextOwner() {
+        Release first = startUntilFirstCheck();
         first.detach();
         rig.time.advance(Duration.ofSeconds(2));
-        assertThat(ask(Command.ROLL_BACK_NOW)).isInstanceOf(Answer.Undriven.class);
-        assertThat(asked()).startsWith("roll-back-now.");
-        ends(rig.again(spec), Outcome.ROLLED_BACK, "cart:v1");
+        assertThat(send(Command.ROLL_BACK_NOW)).isInstanceOf(Answer.Undriven.class);
+        assertThat(commandLabel()).startsWith("roll-back-now.");
+        assertEnds(rig.rerun(spec), Outcome.ROLLED_BACK, "cart:v1");
     }
 
     @Test
-    void aDeadDriverIsToldFromALivingOneByItsLeaseAlone() {
-        ControllerProcess life = new ControllerProcess();
+    void deadOwnerIsDetectedFromLeaseAlone() {
+        ControllerProcess process = new ControllerProcess();
         rig.judge = batch -> slow;
-        Release first = rig.rollouts(life).start(spec, rig, Releases.IfBusy.REFUSE);
-        rig.untilSaid("BATCH_REACHED gd9-a batch 1");
-        life.die();
+        Release first = rig.rollouts(process).start(spec, rig, Releases.IfBusy.REFUSE);
+        rig.untilLogged("BATCH_REACHED gd9-a batch 1");
+        process.die();
         Duration before = rig.time.elapsed();
-        assertThat(ask(Command.PROMOTE_NOW)).isInstanceOf(Answer.Undriven.class);
+        assertThat(send(Command.PROMOTE_NOW)).isInstanceOf(Answer.Undriven.class);
         assertThat(rig.time.elapsed().minus(before)).isBetween(Duration.ofSeconds(30), Duration.ofSeconds(40));
         assertThat(first.result()).isNotDone();
         // A user has requested the promotion.
         rig.servers.keySet().forEach(cluster -> rig.invariants.permit(cluster, "cart", Integer.MAX_VALUE));
-        ends(rig.again(spec), Outcome.RELEASED, "cart:v2");
+        assertEnds(rig.rerun(spec), Outcome.RELEASED, "cart:v2");
     }
 
     @Test
-    void anOrderOutlivesTheProcessThatDiesOverIt() {
-        Release first = begun();
-        FaultyCluster line = rig.ports.get("gd9-a");
-        line.down();
+    void commandSurvivesCrashOfOwner() {
+        Release first = startUntilFirstCheck();
+        FaultyCluster connection = rig.ports.get("gd9-a");
+        connection.down();
         // Write the label while the owner cannot see it.
         rig.edit("gd9-a", "cart", cart -> cart.editMetadata()
                 .addToLabels(ReleaseLabels.ASKED, "pause.x7f2k.bob")
                 .endMetadata());
         first.detach();
-        line.up();
-        Release second = rig.again(spec);
+        connection.up();
+        Release second = rig.rerun(spec);
         rig.until(() -> Workloads.label(rig.stable("gd9-a", "cart"), ReleaseLabels.PAUSED)
                         .equals("person_bob")
-                && asked().isEmpty());
+                && commandLabel().isEmpty());
         assertThat(end(second.command(Command.ROLL_BACK_NOW, "bob"))).contains("rolls back");
-        ends(second, Outcome.ROLLED_BACK, "cart:v1");
+        assertEnds(second, Outcome.ROLLED_BACK, "cart:v1");
     }
 
     @Test
-    void aDriverThatDoesNotHearIsNamedAndTheOrderTakenBack() {
-        Release release = begun();
+    void unresponsiveOwnerIsReportedAndCommandWithdrawn() {
+        Release release = startUntilFirstCheck();
         ReleasesUnderWay.Locked seen = end(ReleasesUnderWay.find(
                         rig.fleet(new ControllerProcess()), Rig.NS, "cart", rig.time))
                 .locked()
                 .get(0);
-        ReleasesUnderWay.Locked byAnotherLine = new ReleasesUnderWay.Locked(
+        ReleasesUnderWay.Locked viaOtherConnection = new ReleasesUnderWay.Locked(
                 new FleetMember(seen.member().spec(), rig.port("gd9-a")),
                 seen.release(),
-                seen.goesBack(),
+                seen.rollsBack(),
                 seen.paused(),
                 seen.request(),
                 false);
         rig.ports.get("gd9-a").down();
         RemoteCommand.Wish wish = new RemoteCommand.Wish(Command.PAUSE, "alice", List.of());
         CompletableFuture<Answer> answer =
-                new RemoteCommand(byAnotherLine, Rig.NS, "cart", wish, rig.time, rig.ids()).ask();
+                new RemoteCommand(viaOtherConnection, Rig.NS, "cart", wish, rig.time, rig.ids()).send();
         // Simulate an owner, such as an older version, that renews its Lease but ignores commands.
         renewLease(7);
         assertThat(end(answer)).isInstanceOfSatisfying(Answer.Unheard.class, unheard -> assertThat(unheard.holder())
                 .startsWith("test/"));
-        assertThat(asked()).isEmpty();
+        assertThat(commandLabel()).isEmpty();
         rig.ports.get("gd9-a").up();
         slow.complete(new Verdict.Passed());
-        ends(release, Outcome.RELEASED, "cart:v2");
+        assertEnds(release, Outcome.RELEASED, "cart:v2");
     }
 
     private void renewLease(int times) {
@@ -203,45 +203,45 @@ class RemoteCommandTest {
     }
 
     @Test
-    void abortWithPauseLeavesItForTheNextRunAndTheOrderIsNotObeyedTwice() {
+    void abortWithPauseIsNotExecutedAgainByNextRun() {
         spec = rig.specs("cart", Rig.pods(1), Rig.rest())
                 .onAbort(OnFailure.PAUSE)
                 .build();
-        Release first = begun();
-        assertThat(ask(Command.ABORT)).isInstanceOf(Answer.Heard.class);
+        Release first = startUntilFirstCheck();
+        assertThat(send(Command.ABORT)).isInstanceOf(Answer.Heard.class);
         assertThat(rig.end(first).outcome()).isEqualTo(Outcome.OPEN);
-        assertThat(asked()).isEmpty();
+        assertThat(commandLabel()).isEmpty();
         rig.judge = batch -> CompletableFuture.completedFuture(new Verdict.Passed());
-        ends(rig.again(spec), Outcome.RELEASED, "cart:v2");
+        assertEnds(rig.rerun(spec), Outcome.RELEASED, "cart:v2");
     }
 
     @Test
-    void nonsenseInTheLabelIsSaidAndTakenOff() {
-        Release release = begun();
+    void invalidLabelIsReportedAndRemoved() {
+        Release release = startUntilFirstCheck();
         rig.edit("gd9-a", "cart", (DeploymentBuilder cart) -> cart.editMetadata()
                 .addToLabels(ReleaseLabels.ASKED, "please-stop")
                 .endMetadata());
-        rig.until(() -> asked().isEmpty());
-        assertThat(rig.said("ASKED gd9-a asked here for please-stop: that is no order known here"))
+        rig.until(() -> commandLabel().isEmpty());
+        assertThat(rig.hasLogged("ASKED gd9-a asked here for please-stop: that is no order known here"))
                 .isTrue();
         slow.complete(new Verdict.Passed());
-        ends(release, Outcome.RELEASED, "cart:v2");
+        assertEnds(release, Outcome.RELEASED, "cart:v2");
     }
 
     @Test
-    void theClustersTellWhatWasAskedForOnlyWhereLabelsAndRecordAgree() {
-        Release release = begun();
+    void recordedRequestIsUsedOnlyIfItMatchesPlanLabel() {
+        Release release = startUntilFirstCheck();
         assertThat(end(ReleasesUnderWay.find(rig.fleet(new ControllerProcess()), Rig.NS, "cart", rig.time))
                         .request())
                 .contains(spec);
         rig.edit("gd9-a", "cart", cart -> cart.editMetadata()
                 .addToLabels(ReleaseLabels.PLAN, "0123456789abcdef")
                 .endMetadata());
-        ReleasesUnderWay spoiled =
+        ReleasesUnderWay corrupted =
                 end(ReleasesUnderWay.find(rig.fleet(new ControllerProcess()), Rig.NS, "cart", rig.time));
-        assertThat(spoiled.request()).isEmpty();
-        assertThat(spoiled.releases()).containsExactly(release.id());
+        assertThat(corrupted.request()).isEmpty();
+        assertThat(corrupted.releases()).containsExactly(release.id());
         slow.complete(new Verdict.Passed());
-        ends(release, Outcome.RELEASED, "cart:v2");
+        assertEnds(release, Outcome.RELEASED, "cart:v2");
     }
 }

@@ -27,7 +27,7 @@ class AppObjectsTest {
     }
 
     @Test
-    void servicesThatKubernetesMakesNoEndpointsForHoldUpNothing() {
+    void externalNameAndSelectorlessServicesAreIgnored() {
         assertThat(serving(service("ExternalName", Map.of("app", "cart")), service("ClusterIP", null)))
                 .isEmpty();
     }

@@ -38,33 +38,33 @@ class FailingPodsTest {
     }
 
     /** Rolls back, and asserts that four pods run the old version. */
-    private static void goesBack(Sim sim) {
+    private static void assertRollsBack(Sim sim) {
         String uid = sim.stable().getMetadata().getUid();
         assertThat(sim.reach(new RolloutGoal.Back(true)).end()).isEqualTo(End.OLD);
         sim.assertEnded("cart:v1", 4, uid);
     }
 
     @Test
-    void anImageThatIsNotThereFailsAtTheDeadlineInTheKubeletsWords() {
+    void missingImageFailsAtDeadlineWithKubeletReason() {
         Sim sim = sim(ImageBehaviour.NORMAL.pullsNever());
-        Map<String, Integer> stable = sim.living();
+        Map<String, Integer> stable = sim.activePods();
         assertThat(fails(sim, new RolloutGoal.Grow(1, 1)))
                 .contains("0 of 1 pods serve")
                 .containsIgnoringCase("image");
-        assertThat(sim.living()).containsAllEntriesOf(stable);
-        goesBack(sim);
-        assertThat(sim.living()).isEqualTo(stable);
+        assertThat(sim.activePods()).containsAllEntriesOf(stable);
+        assertRollsBack(sim);
+        assertThat(sim.activePods()).isEqualTo(stable);
     }
 
     @Test
     void aProbeThatNeverSucceedsFailsAtTheDeadline() {
         Sim sim = sim(ImageBehaviour.NORMAL.neverReady());
         assertThat(fails(sim, new RolloutGoal.Grow(1, 1))).contains("probe");
-        goesBack(sim);
+        assertRollsBack(sim);
     }
 
     @Test
-    void podsThatCrashBeforeTheyCountFailBeforeTheDeadline() {
+    void crashBeforeMinReadyFailsWithCrashLoopBackOff() {
         Sim sim = sim(ImageBehaviour.NORMAL.crashesAfter(Duration.ofSeconds(5)));
         RolloutTerms t = sim.terms;
         sim.terms = new TermsLike(t)
@@ -73,7 +73,7 @@ class FailingPodsTest {
                 .build();
         assertThat(fails(sim, new RolloutGoal.Grow(1, 1))).contains("CrashLoopBackOff");
         assertThat(sim.ready()).isGreaterThanOrEqualTo(4);
-        goesBack(sim);
+        assertRollsBack(sim);
     }
 
     @Test
@@ -82,7 +82,7 @@ class FailingPodsTest {
         sim.reach(new RolloutGoal.Grow(1, 1));
         sim.time.advance(Duration.ofMinutes(2));
         assertThat(fails(sim, new RolloutGoal.Grow(1, 1))).contains("after it had served");
-        goesBack(sim);
+        assertRollsBack(sim);
     }
 
     @Test
@@ -95,7 +95,7 @@ class FailingPodsTest {
     }
 
     @Test
-    void aQuotaThatIsTooSmallIsTheReason() {
+    void exceededQuotaIsReportedAsTheReason() {
         Sim sim = sim(ImageBehaviour.NORMAL);
         sim.api.create(
                 Sim.USER,
@@ -110,6 +110,6 @@ class FailingPodsTest {
                         .endSpec()
                         .build());
         assertThat(fails(sim, new RolloutGoal.Grow(1, 2))).contains("quota");
-        goesBack(sim);
+        assertRollsBack(sim);
     }
 }

@@ -74,7 +74,7 @@ class LiveAppReaderTest {
     }
 
     @Test
-    void leavesOutWhatTheCachesStillShowAndTheClusterHasNot() {
+    void omitsCachedObjectsThatWereDeleted() {
         AppObjects known = known();
         rig.servers.get("c1").delete(Rig.OWNER, Kind.SERVICE, Rig.NS, "cart", DeleteOptions.BACKGROUND);
         assertThat(read(known).services()).isEmpty();
@@ -116,7 +116,7 @@ class LiveAppReaderTest {
     }
 
     private AppObjects read(AppObjects known) {
-        rig.ports.get("c1").begin(Fault.always(call -> calls.add(call) && false, Fault.serverError()));
+        rig.ports.get("c1").start(Fault.always(call -> calls.add(call) && false, Fault.serverError()));
         var selector = rig.stable("c1", "cart").getSpec().getSelector();
         var reading = new LiveAppReader(
                         WorkloadStrategies.DEFAULT, rig.ports.get("c1"), Run.terms("cart:v2", 1, 0), selector)

@@ -39,19 +39,19 @@ class OthersEditsTest {
                 : CompletableFuture.completedFuture(new Verdict.Passed());
         Release release = rig.start(
                 rig.specs("cart", Rig.pods(1), Rig.pods(2), Rig.rest()).build());
-        rig.untilSaid("BATCH_REACHED " + A + " batch 2");
+        rig.untilLogged("BATCH_REACHED " + A + " batch 2");
         return release;
     }
 
-    private void standsStill(Release release, String... words) {
-        rig.untilSaid("PAUSED");
+    private void assertPaused(Release release, String... expectedStatus) {
+        rig.untilLogged("PAUSED");
         rig.time.advance(Duration.ofMinutes(30));
         assertThat(release.result()).isNotDone();
-        assertThat(release.status()).contains(words);
+        assertThat(release.status()).contains(expectedStatus);
         assertThat(rig.log).filteredOn(line -> line.contains("PAUSED")).hasSize(1);
     }
 
-    private void goesBack(Release release, String image, int pods) {
+    private void assertRollsBack(Release release, String image, int pods) {
         release.command(Command.ROLL_BACK_NOW, "ops");
         assertThat(rig.end(release).outcome()).as(rig::tail).isEqualTo(Outcome.ROLLED_BACK);
         rig.settled();
@@ -87,9 +87,9 @@ class OthersEditsTest {
                 .endSpec()
                 .endTemplate()
                 .endSpec());
-        standsStill(release, "changed the pod template of deployment/cart", "roll back");
+        assertPaused(release, "changed the pod template of deployment/cart", "roll back");
         assertThat(ready()).isGreaterThanOrEqualTo(8);
-        goesBack(release, "cart:hotfix", 8);
+        assertRollsBack(release, "cart:hotfix", 8);
     }
 
     @Test
@@ -103,7 +103,7 @@ class OthersEditsTest {
                 .endMetadata()
                 .endTemplate()
                 .endSpec());
-        standsStill(release, "changed the pod template");
+        assertPaused(release, "changed the pod template");
         rig.edit(A, "cart", d -> d.editSpec()
                 .editTemplate()
                 .editMetadata()
@@ -111,17 +111,17 @@ class OthersEditsTest {
                 .endMetadata()
                 .endTemplate()
                 .endSpec());
-        rig.untilSaid("RESUMED");
-        goesBack(release, "cart:v1", 6);
+        rig.untilLogged("RESUMED");
+        assertRollsBack(release, "cart:v1", 6);
     }
 
     @Test
     @Scenario("labels changed")
     void aLabelOfTheOwnersOnTheDeploymentItselfStays() {
         rig.start(rig.specs("cart", Rig.pods(1), Rig.rest()).build());
-        rig.untilSaid("BATCH_REACHED");
+        rig.untilLogged("BATCH_REACHED");
         rig.edit(A, "cart", d -> d.editMetadata().addToLabels("team", "red").endMetadata());
-        rig.untilSaid("ENDED");
+        rig.untilLogged("ENDED");
         rig.settled();
         rig.assertClean(A, "cart", "cart:v2", 6);
         assertThat(rig.stable(A, "cart").getMetadata().getLabels()).isEqualTo(Map.of("app", "cart", "team", "red"));
@@ -141,7 +141,7 @@ class OthersEditsTest {
         }
         rig.time.advance(Duration.ofMinutes(2));
         assertThat(ready()).as(rig::tail).isGreaterThanOrEqualTo(6);
-        goesBack(release, "cart:v1", 6);
+        assertRollsBack(release, "cart:v1", 6);
     }
 
     @Test
@@ -150,13 +150,13 @@ class OthersEditsTest {
         Deployment before = rig.stable(A, "cart");
         Release release = inBatchTwo();
         server.delete(Rig.OWNER, Kind.DEPLOYMENT, Rig.NS, "cart", DeleteOptions.BACKGROUND);
-        standsStill(release, "deployment/cart was deleted", "Create it again");
+        assertPaused(release, "deployment/cart was deleted", "Create it again");
         assertThat(rig.pods(A, "cart:v2")).isEqualTo(3);
         server.create(Rig.OWNER, Kind.DEPLOYMENT, Rig.deployment("cart", 6, "cart:v1"));
         rig.time.advance(Duration.ofMinutes(2));
         assertThat(rig.stable(A, "cart").getMetadata().getUid())
                 .isNotEqualTo(before.getMetadata().getUid());
-        goesBack(release, "cart:v1", 6);
+        assertRollsBack(release, "cart:v1", 6);
     }
 
     @Test
@@ -164,16 +164,16 @@ class OthersEditsTest {
     void aCanaryThatWasDeletedIsMadeUpForAtOnceAndNotMadeAgain() {
         Release release = inBatchTwo();
         server.delete(Rig.OWNER, Kind.DEPLOYMENT, Rig.NS, canary(), DeleteOptions.BACKGROUND);
-        standsStill(release, "was deleted in the middle of the release", "Roll back");
+        assertPaused(release, "was deleted in the middle of the release", "Roll back");
         assertThat(rig.pods(A, "cart:v1")).isEqualTo(6);
-        goesBack(release, "cart:v1", 6);
+        assertRollsBack(release, "cart:v1", 6);
     }
 
     @Test
     @Scenario("record ConfigMap deleted")
     void aRecordThatWasDeletedHoldsNothingUp() {
         Release release = rig.start(rig.specs("cart", Rig.pods(1), Rig.rest()).build());
-        rig.untilSaid("BATCH_REACHED");
+        rig.untilLogged("BATCH_REACHED");
         server.list(Kind.CONFIG_MAP, Rig.NS, null)
                 .forEach(map -> server.delete(
                         Rig.OWNER, Kind.CONFIG_MAP, Rig.NS, map.getMetadata().getName(), DeleteOptions.BACKGROUND));
@@ -188,10 +188,10 @@ class OthersEditsTest {
     void anOwnersPauseHoldsTheReleaseUntilItIsTakenOff() {
         Release release = inBatchTwo();
         rig.edit(A, "cart", d -> d.editSpec().withPaused(true).endSpec());
-        standsStill(release, "somebody paused deployment/cart", "kubectl rollout resume");
+        assertPaused(release, "somebody paused deployment/cart", "kubectl rollout resume");
         rig.edit(A, "cart", d -> d.editSpec().withPaused(null).endSpec());
-        rig.untilSaid("RESUMED");
-        goesBack(release, "cart:v1", 6);
+        rig.untilLogged("RESUMED");
+        assertRollsBack(release, "cart:v1", 6);
     }
 
     @Test
@@ -199,8 +199,8 @@ class OthersEditsTest {
     void gitOpsIsNotFought() {
         Release release = inBatchTwo();
         gitOps(rig, 6, false);
-        standsStill(release, "were taken off deployment/cart, as GitOps does", "roll back");
-        goesBack(release, "cart:v1", 6);
+        assertPaused(release, "were taken off deployment/cart, as GitOps does", "roll back");
+        assertRollsBack(release, "cart:v1", 6);
     }
 
     /**

@@ -7,13 +7,13 @@ import org.junit.jupiter.api.Test;
 class CommandAnswerTest {
     private static final String LABEL = "next.a1b2c.bob";
 
-    private static CommandAnswer read(String words, String more) {
-        String line = "{\"text\":\"asked here for " + LABEL + ": " + words + "\"" + more + "}";
+    private static CommandAnswer read(String text, String more) {
+        String line = "{\"text\":\"asked here for " + LABEL + ": " + text + "\"" + more + "}";
         return RecordLines.answer(line, LABEL).orElseThrow();
     }
 
     @Test
-    void theValueInTheRecordCountsWhateverItsWordsAre() {
+    void storedFlagTakesPrecedenceOverText() {
         String value = ",\"" + CommandAnswer.KEY + "\":";
         assertThat(read("refused: not", value + CommandAnswer.done("").json()).done())
                 .isTrue();
@@ -22,7 +22,7 @@ class CommandAnswerTest {
     }
 
     @Test
-    void linesOfEarlierVersionsTellByTheirWords() {
+    void outcomeOfOlderLinesIsDerivedFromText() {
         assertThat(read("release x of cart goes on", "").done()).isTrue();
         assertThat(read("refused: release x of cart is not paused", "").done()).isFalse();
         assertThat(read("that is no order known here; nothing is done", "").done())
@@ -30,9 +30,9 @@ class CommandAnswerTest {
     }
 
     @Test
-    void earlierVersionsFindTheWordsThatTheyKnow() {
-        assertThat(CommandAnswer.refused("it goes back").words()).isEqualTo("refused: it goes back");
+    void textsStayCompatibleWithEarlierVersions() {
+        assertThat(CommandAnswer.refused("it goes back").description()).isEqualTo("refused: it goes back");
         assertThat(CommandAnswer.done("yes").message(LABEL).text()).isEqualTo("asked here for " + LABEL + ": yes");
-        assertThat(CommandAnswer.unknown().words()).isEqualTo("that is no order known here; nothing is done");
+        assertThat(CommandAnswer.unknown().description()).isEqualTo("that is no order known here; nothing is done");
     }
 }

@@ -47,7 +47,7 @@ class ExcludedClusterTest {
                 ? new CompletableFuture<>()
                 : CompletableFuture.completedFuture(new Verdict.Passed());
         Release release = rig.start(spec);
-        rig.untilSaid("BATCH_REACHED " + cluster + " batch 1");
+        rig.untilLogged("BATCH_REACHED " + cluster + " batch 1");
         return release;
     }
 
@@ -70,7 +70,7 @@ class ExcludedClusterTest {
         return port;
     }
 
-    private Answer order(Command command, String... without) {
+    private Answer send(Command command, String... without) {
         ReleasesUnderWay now = end(ReleasesUnderWay.find(rig.fleet(new ControllerProcess()), Rig.NS, "cart", rig.time));
         return end(new RemoteCommand(
                         Stream.concat(now.locked().stream(), now.driven().stream())
@@ -81,7 +81,7 @@ class ExcludedClusterTest {
                         new RemoteCommand.Wish(command, "ann", List.of(without)),
                         rig.time,
                         rig.ids())
-                .ask());
+                .send());
     }
 
     private <T> T end(CompletableFuture<T> future) {
@@ -89,7 +89,7 @@ class ExcludedClusterTest {
         return future.join();
     }
 
-    private void clean(String image, String... clusters) {
+    private void assertClean(String image, String... clusters) {
         rig.settled();
         for (String cluster : clusters) {
             rig.assertClean(cluster, "cart", image, 3);
@@ -97,11 +97,11 @@ class ExcludedClusterTest {
     }
 
     @Test
-    void theOthersGoBackAtOnceAndTheClusterThatWasDownFollows() {
+    void reachableClustersRollBackFirstAndUnreachableOneFollows() {
         end(until(B).detach());
         rig.ports.get(C).down();
-        assertThat(order(Command.ROLL_BACK_NOW)).isInstanceOf(Answer.Undriven.class);
-        Release release = rig.again(spec);
+        assertThat(send(Command.ROLL_BACK_NOW)).isInstanceOf(Answer.Undriven.class);
+        Release release = rig.rerun(spec);
         rig.until(() -> rig.pods(A, "cart:v2") == 0 && rig.pods(B, "cart:v2") == 0);
         rig.time.advance(Duration.ofMinutes(10));
         assertThat(release.result()).as(rig::tail).isNotDone();
@@ -111,18 +111,18 @@ class ExcludedClusterTest {
                 .as(() -> release.result().join() + rig.tail())
                 .isEqualTo(Outcome.ROLLED_BACK);
         assertThat(release.result().join().reason()).contains("rolled back by ann");
-        clean("cart:v1", A, B, C);
+        assertClean("cart:v1", A, B, C);
     }
 
     @Test
-    void aReleaseEndsWithoutAClusterAndTheNextOneBringsItAlong() {
+    void excludedClusterIsUpdatedByTheNextRelease() {
         Release release = until(B);
         down(B);
-        assertThat(order(Command.ROLL_BACK_NOW, B)).isInstanceOf(Answer.Heard.class);
+        assertThat(send(Command.ROLL_BACK_NOW, B)).isInstanceOf(Answer.Heard.class);
         assertThat(rig.end(release).outcome())
                 .as(() -> release.result().join() + rig.tail())
                 .isEqualTo(Outcome.ROLLED_BACK);
-        clean("cart:v1", A, C);
+        assertClean("cart:v1", A, C);
         rig.ports.get(B).up();
         rig.settled();
         assertThat(rig.pods(B, "cart:v2")).isEqualTo(1);
@@ -131,21 +131,22 @@ class ExcludedClusterTest {
         assertThat(rig.end(rig.start(next("cart:v3").build())).outcome())
                 .as(rig::tail)
                 .isEqualTo(Outcome.RELEASED);
-        assertThat(rig.said("what is left there of release " + release.id())).isTrue();
-        clean("cart:v3", A, B, C);
+        assertThat(rig.hasLogged("what is left there of release " + release.id()))
+                .isTrue();
+        assertClean("cart:v3", A, B, C);
         assertThat(end(ExcludedCluster.in(rig.ports.get(A), Rig.NS, "cart"))).isEmpty();
     }
 
     @Test
-    void aReleaseGoesOnWithoutAClusterAndNeverInItAfterwards() {
+    void releaseIsNeverResumedInExcludedCluster() {
         Release release = until(B);
         down(B);
         passing();
-        assertThat(order(Command.RESUME, B)).isInstanceOf(Answer.Heard.class);
+        assertThat(send(Command.RESUME, B)).isInstanceOf(Answer.Heard.class);
         assertThat(rig.end(release).outcome())
                 .as(() -> release.result().join() + rig.tail())
                 .isEqualTo(Outcome.RELEASED);
-        clean("cart:v2", A, C);
+        assertClean("cart:v2", A, C);
         assertThat(end(ExcludedCluster.in(rig.ports.get(A), Rig.NS, "cart")))
                 .extracting(ExcludedCluster::cluster, ExcludedCluster::release)
                 .containsExactly(org.assertj.core.groups.Tuple.tuple(B, release.id()));
@@ -153,64 +154,64 @@ class ExcludedClusterTest {
 
         // Repeating the same request starts a separate release in that cluster, with its own checks.
         int before = rig.checks.size();
-        assertThat(rig.end(rig.again(spec)).outcome()).as(rig::tail).isEqualTo(Outcome.RELEASED);
+        assertThat(rig.end(rig.rerun(spec)).outcome()).as(rig::tail).isEqualTo(Outcome.RELEASED);
         assertThat(rig.checks.size() - before).isEqualTo(2);
-        clean("cart:v2", A, B, C);
+        assertClean("cart:v2", A, B, C);
     }
 
     @Test
-    void twoClustersAreLeftOutOneAfterTheOther() {
+    void twoClustersCanBeExcludedInTurn() {
         Release release = until(A);
         down(B);
         down(C);
-        order(Command.ROLL_BACK_NOW, B);
+        send(Command.ROLL_BACK_NOW, B);
         rig.time.advance(Duration.ofMinutes(3));
         assertThat(release.result()).as(rig::tail).isNotDone();
-        order(Command.ROLL_BACK_NOW, C);
+        send(Command.ROLL_BACK_NOW, C);
         assertThat(rig.end(release).outcome())
                 .as(() -> release.result().join() + rig.tail())
                 .isEqualTo(Outcome.ROLLED_BACK);
-        clean("cart:v1", A);
+        assertClean("cart:v1", A);
         rig.ports.get(B).up();
         rig.ports.get(C).up();
         passing();
         rig.end(rig.start(next("cart:v3").build()));
-        clean("cart:v3", A, B, C);
+        assertClean("cart:v3", A, B, C);
     }
 
     @Test
-    void ordersReachTheReleaseWhereItHasEndedIfItsLastClusterIsDown() {
+    void commandsReachReleaseThroughFinishedClusters() {
         Release release = until(C);
         down(C);
-        assertThat(order(Command.ROLL_BACK_NOW)).isInstanceOf(Answer.Heard.class);
+        assertThat(send(Command.ROLL_BACK_NOW)).isInstanceOf(Answer.Heard.class);
         rig.until(() -> rig.pods(A, "cart:v2") == 0 && rig.pods(B, "cart:v2") == 0);
         assertThat(release.result()).isNotDone();
         rig.ports.get(C).up();
         assertThat(rig.end(release).outcome()).as(rig::tail).isEqualTo(Outcome.ROLLED_BACK);
-        clean("cart:v1", A, B, C);
+        assertClean("cart:v1", A, B, C);
     }
 
     @ParameterizedTest
     @EnumSource(
             value = Command.class,
             names = {"ROLL_BACK_NOW", "RESUME"})
-    void theLastClusterIsLeftOutByAnOrderWhereTheOthersHaveEnded(Command order) {
+    void lastClusterCanBeExcludedAfterOthersHaveFinished(Command command) {
         Release release = until(C);
         down(C);
-        assertThat(order(order, C)).isInstanceOf(Answer.Heard.class);
-        boolean back = order == Command.ROLL_BACK_NOW;
+        assertThat(send(command, C)).isInstanceOf(Answer.Heard.class);
+        boolean back = command == Command.ROLL_BACK_NOW;
         assertThat(rig.end(release).outcome())
                 .as(() -> release.result().join() + rig.tail())
                 .isEqualTo(back ? Outcome.ROLLED_BACK : Outcome.RELEASED);
-        clean(back ? "cart:v1" : "cart:v2", A, B);
+        assertClean(back ? "cart:v1" : "cart:v2", A, B);
         rig.ports.get(C).up();
         passing();
-        rig.end(rig.again(next("cart:v3").build()));
-        clean("cart:v3", A, B, C);
+        rig.end(rig.rerun(next("cart:v3").build()));
+        assertClean("cart:v3", A, B, C);
     }
 
     @Test
-    void whoeverStillDrivesTheReleaseThatWentOnWithoutAClusterEndsIt() {
+    void staleOwnerStopsIfNewerReleaseExcludedItsCluster() {
         Release release = until(C);
         down(C);
         // The process is still alive, but is cut off and lets its Leases expire.
@@ -220,7 +221,7 @@ class ExcludedClusterTest {
         Release back =
                 rig.rollouts(rig.time, this::other).start(next("").earlier().build(), rig, Releases.IfBusy.REFUSE);
         assertThat(rig.end(back).outcome()).as(rig::tail).isEqualTo(Outcome.RELEASED);
-        clean("cart:v1", A, B);
+        assertClean("cart:v1", A, B);
         rig.ports.get(A).up();
         rig.ports.get(B).up();
         rig.settled();
@@ -231,14 +232,14 @@ class ExcludedClusterTest {
         assertThat(rig.pods(C, "cart:v2")).isEqualTo(1);
 
         passing();
-        assertThat(rig.end(rig.again(next("cart:v3").build())).outcome())
+        assertThat(rig.end(rig.rerun(next("cart:v3").build())).outcome())
                 .as(rig::tail)
                 .isEqualTo(Outcome.RELEASED);
-        clean("cart:v3", A, B, C);
+        assertClean("cart:v3", A, B, C);
     }
 
     @Test
-    void aNewWayBackIsNotHeldUp() {
+    void newRollbackSkipsUnreachableCluster() {
         passing();
         rig.end(rig.start(spec));
         rig.ports.get(B).down();
@@ -252,7 +253,7 @@ class ExcludedClusterTest {
         assertThat(rig.end(release).outcome())
                 .as(() -> release.result().join() + rig.tail())
                 .isEqualTo(Outcome.RELEASED);
-        clean("cart:v1", A, C);
+        assertClean("cart:v1", A, C);
         assertThat(end(ExcludedCluster.in(rig.ports.get(C), Rig.NS, "cart")))
                 .extracting(ExcludedCluster::cluster)
                 .containsExactly(B);

@@ -35,17 +35,17 @@ class FileModesTest {
     }
 
     @Test
-    void aLabelWithTheHashOfMisreadModesIsOneOfTheTemplateAsItIs() {
-        String label = TemplateHash.before(template(4, 0));
-        assertThat(TemplateHash.is(label, template(504, 400))).isTrue();
-        assertThat(TemplateHash.is(label, template(4, 0))).isTrue();
-        assertThat(TemplateHash.is(label, template(505, 400))).isFalse();
-        assertThat(TemplateHash.of(template(504, 400))).isEqualTo(TemplateHash.before(template(504, 400)));
+    void hashOfMisreadModesMatchesOriginalTemplate() {
+        String label = TemplateHash.format1Hash(template(4, 0));
+        assertThat(TemplateHash.matches(label, template(504, 400))).isTrue();
+        assertThat(TemplateHash.matches(label, template(4, 0))).isTrue();
+        assertThat(TemplateHash.matches(label, template(505, 400))).isFalse();
+        assertThat(TemplateHash.of(template(504, 400))).isEqualTo(TemplateHash.format1Hash(template(504, 400)));
     }
 
     @Test
-    void whoeverPutsAModeRightDuringAReleaseOfTodayHasChangedTheTemplate() {
-        assertThat(TemplateHash.is(TemplateHash.of(template(4, 0)), template(504, 400)))
+    void repairingAModeChangesTheCurrentHash() {
+        assertThat(TemplateHash.matches(TemplateHash.of(template(4, 0)), template(504, 400)))
                 .isFalse();
     }
 }

@@ -49,7 +49,7 @@ class GroupFieldsTest {
     }
 
     @Test
-    void aWordThatNoVersionWroteIsRefused() {
+    void unknownEnumValueIsRejected() {
         assertThatThrownBy(() -> GroupFields.read(written(OTHER).put("then", "explode"), DEFAULT))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("\"explode\" is no OnFailure");
@@ -66,6 +66,6 @@ class GroupFieldsTest {
                         : field.getGenericType())
                 .allMatch(type -> Set.of(int.class, boolean.class, String.class, Duration.class)
                                 .contains(type)
-                        || type instanceof Class<?> words && words.isEnum());
+                        || type instanceof Class<?> enumType && enumType.isEnum());
     }
 }

@@ -24,7 +24,7 @@ class OneVersionBackTest {
     private final Rig rig = new Rig(71, A, B).app("cart", 2).settled();
 
     private ReleaseResult release(Specs spec) {
-        rig.invariants.began("cart");
+        rig.invariants.releaseStarted("cart");
         ReleaseResult result = rig.end(rig.start(spec.build()));
         rig.settled();
         return result;
@@ -36,13 +36,13 @@ class OneVersionBackTest {
                 .isEqualTo(Outcome.RELEASED);
     }
 
-    private ReleaseResult back() {
+    private ReleaseResult rollBack() {
         ReleaseResult result = release(rig.specs("cart", Rig.rest()).earlier());
         assertThat(result.outcome()).as(() -> result + "\n" + rig.tail()).isEqualTo(Outcome.RELEASED);
         return result;
     }
 
-    private void everywhere(String image) {
+    private void assertEverywhere(String image) {
         rig.clusters.keySet().forEach(cluster -> rig.assertClean(cluster, "cart", image, 2));
     }
 
@@ -58,26 +58,28 @@ class OneVersionBackTest {
     }
 
     @Test
-    void aSecondWayBackGoesOnToTheVersionBeforeNotToTheBadOne() {
+    void secondRollbackSkipsTheRolledBackVersion() {
         released("cart:v2");
         released("cart:v3");
-        back();
-        everywhere("cart:v2");
-        back();
-        everywhere("cart:v1");
+        rollBack();
+        assertEverywhere("cart:v2");
+        rollBack();
+        assertEverywhere("cart:v1");
         assertThat(release(rig.specs("cart", Rig.rest()).earlier()).reason())
                 .contains("was rolled back. To run one of them again, name it: to: 'cart:v2' or to: 'cart:v3'");
     }
 
     @Test
-    void afterAReleaseThatWentBackByItselfAllStays() {
+    void rollbackAfterAutomaticRollbackChangesNothing() {
         released("cart:v2");
         rig.judge = batch -> CompletableFuture.completedFuture(
                 batch.places().get(0).cluster().equals(B) ? new Verdict.Rejected("errors") : new Verdict.Passed());
         assertThat(release(rig.specs("cart", Rig.rest()).image("cart:v3")).outcome())
                 .isEqualTo(Outcome.ROLLED_BACK);
-        assertThat(back().reason()).startsWith("nothing to roll back: release ").contains("cart:v3");
-        everywhere("cart:v2");
+        assertThat(rollBack().reason())
+                .startsWith("nothing to roll back: release ")
+                .contains("cart:v3");
+        assertEverywhere("cart:v2");
     }
 
     @Test
@@ -96,20 +98,20 @@ class OneVersionBackTest {
                         "cart:v3 → cart:v2 in container server",
                         "gd9-a: from cart:v3",
                         "gd9-b: has it already");
-        back();
-        everywhere("cart:v2");
+        rollBack();
+        assertEverywhere("cart:v2");
     }
 
     @Test
-    void aRestartInBetweenIsNoVersion() {
+    void rolloutRestartDoesNotCountAsAVersion() {
         released("cart:v2");
         restart(A);
-        back();
-        everywhere("cart:v1");
+        rollBack();
+        assertEverywhere("cart:v1");
     }
 
     @Test
-    void aClusterThatCameLaterIsNamedAndTheOthersGoBackWithoutIt() {
+    void clusterWithoutHistoryIsReportedAndCanBeOmitted() {
         rig.edit(B, "cart", stable -> stable.editSpec()
                 .withRevisionHistoryLimit(0)
                 .endSpec());
@@ -120,7 +122,7 @@ class OneVersionBackTest {
         assertThat(refused.reason())
                 .startsWith("cluster gd9-b: to: 'cart:v1': the Deployment's history has no earlier revision")
                 .endsWith("or leave the cluster out");
-        everywhere("cart:v2");
+        assertEverywhere("cart:v2");
         assertThat(release(rig.specs("cart", Rig.rest()).clusters(A).earlier()).outcome())
                 .isEqualTo(Outcome.RELEASED);
         rig.assertClean(A, "cart", "cart:v1", 2);
@@ -136,44 +138,44 @@ class OneVersionBackTest {
         rig.settled();
         released("cart:v2");
         released("cart:v3");
-        back();
-        everywhere("cart:v2");
+        rollBack();
+        assertEverywhere("cart:v2");
     }
 
     @Test
-    void aWayBackWhoseProcessDiesGoesOnToTheSameVersion() {
+    void resumedRollbackKeepsItsTarget() {
         released("cart:v2");
         released("cart:v3");
-        rig.invariants.began("cart");
-        ControllerProcess life = new ControllerProcess();
+        rig.invariants.releaseStarted("cart");
+        ControllerProcess process = new ControllerProcess();
         ReleaseSpec spec = rig.specs("cart", Rig.rest()).earlier().build();
-        rig.rollouts(life).start(spec, rig, Releases.IfBusy.REFUSE);
-        rig.untilSaid("CLUSTER_STARTED gd9-b its turn: 2 pods, back to image cart:v2");
-        life.die();
-        assertThat(rig.end(rig.again(spec)).outcome()).as(rig::tail).isEqualTo(Outcome.RELEASED);
+        rig.rollouts(process).start(spec, rig, Releases.IfBusy.REFUSE);
+        rig.untilLogged("CLUSTER_STARTED gd9-b its turn: 2 pods, back to image cart:v2");
+        process.die();
+        assertThat(rig.end(rig.rerun(spec)).outcome()).as(rig::tail).isEqualTo(Outcome.RELEASED);
         rig.settled();
-        everywhere("cart:v2");
+        assertEverywhere("cart:v2");
     }
 
     @Test
-    void aWayBackThatAnEarlierVersionBeganGoesOnAsItWasMeant() {
+    void format1RollbackResumesWithItsOriginalTarget() {
         released("cart:v2");
-        rig.invariants.began("cart");
-        ControllerProcess life = new ControllerProcess();
+        rig.invariants.releaseStarted("cart");
+        ControllerProcess process = new ControllerProcess();
         ReleaseSpec spec = rig.specs("cart", Rig.rest()).earlier().build();
         rig.log.clear();
-        rig.rollouts(life).start(spec, rig, Releases.IfBusy.REFUSE);
-        rig.untilSaid("WROTE gd9-a create canary");
-        life.die();
+        rig.rollouts(process).start(spec, rig, Releases.IfBusy.REFUSE);
+        rig.untilLogged("WROTE gd9-a create canary");
+        process.die();
         // Format 1 hashed only the request, without the resolved target.
         rig.edit(A, "cart", stable -> stable.editMetadata()
                 .addToLabels(
                         ReleaseLabels.PLAN,
                         PlanBinding.label(PlanBinding.of(spec).hash()))
                 .endMetadata());
-        assertThat(rig.end(rig.again(spec)).outcome()).as(rig::tail).isEqualTo(Outcome.RELEASED);
-        assertThat(rig.said("goes on with release")).isTrue();
+        assertThat(rig.end(rig.rerun(spec)).outcome()).as(rig::tail).isEqualTo(Outcome.RELEASED);
+        assertThat(rig.hasLogged("goes on with release")).isTrue();
         rig.settled();
-        everywhere("cart:v1");
+        assertEverywhere("cart:v1");
     }
 }

@@ -60,7 +60,7 @@ class PlanHashTest {
     }
 
     @Test
-    void recordsKeepTheirWords() {
+    void recordFormatIsUnchanged() {
         assertThat(ReleaseSpecJson.write(usual())).isEqualTo("""
             {"app":"cart","namespace":"shop","change":{"image":"cart:v2"},"clusters":["gd9-a"],"batches":["rest"],\
             "spread":"SEQUENCE","maxParallel":1,"strict":false,"capacity":"AUTO","progressDeadline":"PT10M","soak":"PT0S",\
@@ -73,7 +73,7 @@ class PlanHashTest {
     }
 
     @Test
-    void whatARecordSaysIsReadBackWhole() {
+    void specificationRoundTripsThroughRecord() {
         assertThat(ReleaseSpecJson.read(ReleaseSpecJson.write(unusual()), PlanBinding.label(hash(unusual()))))
                 .contains(unusual());
     }

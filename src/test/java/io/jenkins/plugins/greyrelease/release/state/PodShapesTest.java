@@ -128,10 +128,10 @@ class PodShapesTest {
         PodSpec now = rig.stable(A, "cart").getSpec().getTemplate().getSpec();
         assertThat(now.getContainers()).extracting(Container::getImage).containsExactly("cart:v2", "cart:v2");
         assertThat(now.getInitContainers()).extracting(Container::getImage).containsExactly("cart:v2", "cart:v0");
-        assertThat(rig.said("cart:v1 → cart:v2 in container server, init container migrate"))
+        assertThat(rig.hasLogged("cart:v1 → cart:v2 in container server, init container migrate"))
                 .as(rig::tail)
                 .isTrue();
-        assertThat(rig.said("init container seed stays on cart:v0")).isTrue();
+        assertThat(rig.hasLogged("init container seed stays on cart:v0")).isTrue();
         assertThat(Message.texts(release.changes()))
                 .containsExactly(
                         "init container seed stays on cart:v0",
@@ -141,7 +141,7 @@ class PodShapesTest {
     }
 
     @Test
-    void whereItIsNotPlainWhichContainersAreMeantTheRefusalSaysWhatEachRuns() {
+    void ambiguousContainerIsRejectedWithEachContainersImage() {
         Rig rig = new Rig(51, A)
                 .app(A, cart(pod -> pod.edit()
                         .addToInitContainers(container("migrate", "tools:v1"))
@@ -155,18 +155,18 @@ class PodShapesTest {
     }
 
     @Test
-    void anImageOfAnotherRepositoryIsWarnedOfInTheLogAndTheVote() {
+    void imageFromAnotherRepositoryCausesWarning() {
         Rig rig = new Rig(51, A).app("cart", 2).settled();
         Release release =
                 rig.start(Specs.of("cart").image("search:v2").clusters(A).build());
         assertThat(rig.end(release).outcome()).as(rig::tail).isEqualTo(Outcome.RELEASED);
-        String odd = "another repository than the one that runs: container server has cart and gets search";
-        assertThat(rig.said(odd)).as(rig::tail).isTrue();
-        assertThat(Message.texts(release.changes())).startsWith(odd);
+        String warning = "another repository than the one that runs: container server has cart and gets search";
+        assertThat(rig.hasLogged(warning)).as(rig::tail).isTrue();
+        assertThat(Message.texts(release.changes())).startsWith(warning);
     }
 
     @Test
-    void anImageWithoutATagIsWarnedOf() {
+    void imageWithoutTagCausesWarning() {
         Rig rig = new Rig(51, A).app("cart", 2).settled();
         Release release = rig.start(Specs.of("cart").image("cart").clusters(A).build());
         assertThat(rig.end(release).outcome()).as(rig::tail).isEqualTo(Outcome.RELEASED);
@@ -176,17 +176,18 @@ class PodShapesTest {
 
     /** Format 1 changed only one container. Its process died after locking the app for that template. */
     @Test
-    void aReleaseThatVersionDa4ad3dBeganEndsWithTheTemplateThatItMeant() {
+    void format1ReleaseEndsWithItsOriginalTemplate() {
         Rig rig = new Rig(51, A)
                 .app(A, cart(pod -> pod.edit()
                         .addToInitContainers(container("migrate", "cart:v1"))
                         .build()))
                 .settled();
         ReleaseSpec spec = Specs.of("cart").image("cart:v2").clusters(A).build();
-        ControllerProcess life = new ControllerProcess();
-        life.dieAt(call -> call.write() && call.verb().equals("create") && call.kind() == Kind.DEPLOYMENT, 1, BEFORE);
-        rig.rollouts(life).start(spec, rig, Releases.IfBusy.REFUSE);
-        rig.until(() -> !life.alive());
+        ControllerProcess process = new ControllerProcess();
+        process.dieAt(
+                call -> call.write() && call.verb().equals("create") && call.kind() == Kind.DEPLOYMENT, 1, BEFORE);
+        rig.rollouts(process).start(spec, rig, Releases.IfBusy.REFUSE);
+        rig.until(() -> !process.alive());
         String meant = TemplateHash.of(
                 NewImage.inOne(rig.stable(A, "cart").getSpec().getTemplate(), (ReleaseSpec.Change.Image) spec.change())
                         .orElseThrow());
@@ -196,7 +197,7 @@ class PodShapesTest {
                 .addToLabels(ReleaseLabels.TARGET, meant)
                 .endMetadata());
 
-        assertThat(rig.end(rig.again(spec)).outcome()).as(rig::tail).isEqualTo(Outcome.RELEASED);
+        assertThat(rig.end(rig.rerun(spec)).outcome()).as(rig::tail).isEqualTo(Outcome.RELEASED);
         PodSpec now = rig.stable(A, "cart").getSpec().getTemplate().getSpec();
         assertThat(now.getContainers()).extracting(Container::getImage).containsExactly("cart:v2");
         assertThat(now.getInitContainers()).extracting(Container::getImage).containsExactly("cart:v1");

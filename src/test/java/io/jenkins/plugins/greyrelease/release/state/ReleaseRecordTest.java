@@ -44,7 +44,7 @@ class ReleaseRecordTest {
     }
 
     @Test
-    void nothingIsWrittenBeforeTheClusterIsOurs() {
+    void nothingIsWrittenBeforeTheRecordIsOpened() {
         ReleaseRecord early = new ReleaseRecord(
                 port, spec(), Map.of(), new ReleaseRecord.Pace(time, length -> "zzzz", time), problems::add);
         early.note("x7f2k", new ReleaseEvent(time.now(), ReleaseEvent.Kind.WARNING, Optional.empty(), 0, "early"));
@@ -86,16 +86,16 @@ class ReleaseRecordTest {
 
     @Test
     void onlyTheNewestLinesAreKept() {
-        for (int i = 0; i < ReleaseRecord.KEPT + 10; i++) {
+        for (int i = 0; i < ReleaseRecord.MAX_LINES + 10; i++) {
             note("event " + i);
         }
         settle();
-        assertThat(lines()).hasSize(ReleaseRecord.KEPT);
-        assertThat(lines().get(ReleaseRecord.KEPT - 1)).contains("event " + (ReleaseRecord.KEPT + 9));
+        assertThat(lines()).hasSize(ReleaseRecord.MAX_LINES);
+        assertThat(lines().get(ReleaseRecord.MAX_LINES - 1)).contains("event " + (ReleaseRecord.MAX_LINES + 9));
     }
 
     @Test
-    void aLineOfAMegabyteTakesNoOtherOnesPlace() {
+    void oversizedLineIsShortenedAndEvictsNoOthers() {
         note("first");
         ObjectNode votes = new ObjectMapper().createObjectNode().put("comment", "x".repeat(1 << 20));
         ReleaseEvent event = new ReleaseEvent(
@@ -113,9 +113,9 @@ class ReleaseRecordTest {
     }
 
     @Test
-    void whatIsThrottledIsWrittenWhenTheServerWantsIt() {
+    void throttledWriteIsRetriedAfterRetryAfter() {
         Duration wait = Duration.ofSeconds(7);
-        FaultyCluster.Active throttled = port.begin(Fault.always(Fault.ANY, Fault.tooManyRequests(wait)));
+        FaultyCluster.Active throttled = port.start(Fault.always(Fault.ANY, Fault.tooManyRequests(wait)));
         note("first");
         time.advance(Duration.ofSeconds(5));
         note("second");
@@ -129,8 +129,8 @@ class ReleaseRecordTest {
     }
 
     @Test
-    void aLineWhoseAnswerWasLostIsNotThereTwice() {
-        port.begin(Fault.always(Fault.WRITES, new FaultEffect.LoseAnswer()).times(1));
+    void lostResponseDoesNotDuplicateLine() {
+        port.start(Fault.always(Fault.WRITES, new FaultEffect.LoseAnswer()).times(1));
         note("first");
         time.advance(Duration.ofMinutes(2));
         note("second");
@@ -140,8 +140,8 @@ class ReleaseRecordTest {
     }
 
     @Test
-    void aRefusalIsTriedAgainWithTheNextNote() {
-        FaultyCluster.Active forbidden = port.begin(Fault.always(Fault.WRITES, Fault.forbidden()));
+    void rejectedWriteIsRetriedWithNextLine() {
+        FaultyCluster.Active forbidden = port.start(Fault.always(Fault.WRITES, Fault.forbidden()));
         note("first");
         time.advance(Duration.ofMinutes(1));
         forbidden.end();
@@ -152,8 +152,8 @@ class ReleaseRecordTest {
     }
 
     @Test
-    void theEndWaitsForAWhileAndSaysWhatIsMissing() {
-        port.begin(Fault.always(Fault.ANY, Fault.tooManyRequests(null)));
+    void flushTimesOutAndReportsMissingLines() {
+        port.start(Fault.always(Fault.ANY, Fault.tooManyRequests(null)));
         note("first");
         note("second");
         var flushed = record.flush();

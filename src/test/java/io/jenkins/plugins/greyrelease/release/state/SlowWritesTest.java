@@ -34,14 +34,14 @@ class SlowWritesTest {
         return rig.start(rig.specs("cart", Rig.pods(1), Rig.rest()).build());
     }
 
-    private void ends(Release release, Outcome outcome) {
+    private void assertEnds(Release release, Outcome outcome) {
         assertThat(rig.end(release).outcome()).as(rig::tail).isEqualTo(outcome);
         rig.settled();
         rig.assertClean(SLOW, "cart", outcome == Outcome.RELEASED ? "cart:v2" : "cart:v1", 3);
     }
 
     /** Advances time by half a minute, and returns the events logged in that period. */
-    private String soonSaid() {
+    private String eventsInNextHalfMinute() {
         int before = rig.log.size();
         rig.time.advance(Duration.ofSeconds(30));
         return String.join("\n", rig.log.subList(before, rig.log.size()));
@@ -49,19 +49,19 @@ class SlowWritesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {12, 20, 30})
-    void aReleaseGoesOnHoweverLongWebhooksTakeWithEveryWrite(int seconds) {
-        port.begin(Fault.always(Fault.ADMITTED, new FaultEffect.Admission(Duration.ofSeconds(seconds))));
-        ends(start(), Outcome.RELEASED);
-        assertThat(rig.said("TAKEN")).isFalse();
+    void releaseCompletesDespiteSlowWebhooks(int seconds) {
+        port.start(Fault.always(Fault.ADMITTED, new FaultEffect.Admission(Duration.ofSeconds(seconds))));
+        assertEnds(start(), Outcome.RELEASED);
+        assertThat(rig.hasLogged("TAKEN")).isFalse();
     }
 
     @Test
-    void aWriteThatIsHeldUpIsSaidWithinHalfAMinuteWithWhatToLookAt() {
+    void blockedWriteIsReportedWithinHalfAMinuteWithAdvice() {
         Release release = start();
-        rig.untilSaid("BATCH_STARTED " + SLOW + " batch 2");
-        FaultyCluster.Active dead = port.begin(Fault.always(OF_APPS, DEAD));
+        rig.untilLogged("BATCH_STARTED " + SLOW + " batch 2");
+        FaultyCluster.Active dead = port.start(Fault.always(OF_APPS, DEAD));
 
-        assertThat(soonSaid())
+        assertThat(eventsInNextHalfMinute())
                 .contains("UNREACHABLE " + SLOW + " takes no write since 25 s: scale stable")
                 .contains("kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations");
         rig.time.advance(Duration.ofMinutes(10));
@@ -71,27 +71,27 @@ class SlowWritesTest {
                 .hasSize(1);
         assertThat(release.status()).contains("takes no write");
         dead.end();
-        ends(release, Outcome.RELEASED);
-        assertThat(rig.said("REACHABLE " + SLOW + " answers again")).isTrue();
+        assertEnds(release, Outcome.RELEASED);
+        assertThat(rig.hasLogged("REACHABLE " + SLOW + " answers again")).isTrue();
     }
 
     @Test
-    void theWayBackSaysSoToo() {
+    void blockedWriteIsReportedDuringRollback() {
         rig.judge = batch -> CompletableFuture.completedFuture(new Verdict.Rejected("errors"));
         Release release = start();
-        rig.untilSaid("ROLLING_BACK");
-        FaultyCluster.Active dead = port.begin(Fault.always(OF_APPS, DEAD));
+        rig.untilLogged("ROLLING_BACK");
+        FaultyCluster.Active dead = port.start(Fault.always(OF_APPS, DEAD));
 
-        assertThat(soonSaid()).contains("takes no write since 25 s", "webhook");
+        assertThat(eventsInNextHalfMinute()).contains("takes no write since 25 s", "webhook");
         dead.end();
-        ends(release, Outcome.ROLLED_BACK);
+        assertEnds(release, Outcome.ROLLED_BACK);
     }
 
     @Test
-    void aWebhookThatFailsEveryWriteIsSaidInItsOwnWords() {
+    void failingWebhookIsReportedWithItsError() {
         Release release = start();
-        rig.untilSaid("BATCH_STARTED " + SLOW + " batch 2");
-        FaultyCluster.Active failing = port.begin(Fault.always(
+        rig.untilLogged("BATCH_STARTED " + SLOW + " batch 2");
+        FaultyCluster.Active failing = port.start(Fault.always(
                 OF_APPS,
                 new FaultEffect.Refuse(
                         io.jenkins.plugins.greyrelease.kube.KubeException.Reason.SERVER_ERROR,
@@ -99,37 +99,38 @@ class SlowWritesTest {
                         "failed calling webhook policy.example.com: context deadline exceeded",
                         null)));
 
-        assertThat(soonSaid()).contains("takes no write since", "failed calling webhook policy.example.com");
+        assertThat(eventsInNextHalfMinute())
+                .contains("takes no write since", "failed calling webhook policy.example.com");
         failing.end();
-        ends(release, Outcome.RELEASED);
+        assertEnds(release, Outcome.RELEASED);
     }
 
     @Test
-    void anOrderToGoBackIsHeardWhileAWriteHangs() {
+    void rollbackCommandIsReceivedWhileAWriteHangs() {
         Release release = start();
-        rig.untilSaid("BATCH_STARTED " + SLOW + " batch 2");
-        FaultyCluster.Active dead = port.begin(Fault.always(OF_APPS, DEAD));
+        rig.untilLogged("BATCH_STARTED " + SLOW + " batch 2");
+        FaultyCluster.Active dead = port.start(Fault.always(OF_APPS, DEAD));
         rig.time.advance(Duration.ofSeconds(10));
-        CommandLabel order = new CommandLabel(Release.Command.ROLL_BACK_NOW, "x1y2z", "alice");
+        CommandLabel command = new CommandLabel(Release.Command.ROLL_BACK_NOW, "x1y2z", "alice");
         rig.edit(SLOW, "cart", stable -> new DeploymentBuilder(stable.build())
                 .editMetadata()
-                .addToLabels(ReleaseLabels.ASKED, order.label())
+                .addToLabels(ReleaseLabels.ASKED, command.label())
                 .endMetadata());
         rig.time.advance(Duration.ofSeconds(5));
 
-        assertThat(rig.said("rolls back in all clusters: rolled back by alice"))
+        assertThat(rig.hasLogged("rolls back in all clusters: rolled back by alice"))
                 .as(rig::tail)
                 .isTrue();
         assertThat(RecordLines.answer(
                         rig.servers
                                 .get(SLOW)
-                                .get(Kind.CONFIG_MAP, Rig.NS, ReleaseLabels.own("cart"))
+                                .get(Kind.CONFIG_MAP, Rig.NS, ReleaseLabels.objectName("cart"))
                                 .getData()
                                 .get(ReleaseRecord.EVENTS),
-                        order.label()))
+                        command.label()))
                 .as("in the record, for whoever asked")
                 .isPresent();
         dead.end();
-        ends(release, Outcome.ROLLED_BACK);
+        assertEnds(release, Outcome.ROLLED_BACK);
     }
 }

@@ -27,8 +27,13 @@ class SurgeLimitsTest {
         "0, 2, , 1, 0, 1",
         "0, 2, , 0, 0, 0"
     })
-    void theDeploymentsOwnMaxUnavailableHoldsOnlyWhereItsMaxSurgeIsZero(
-            String ownSurge, String ownUnavailable, String surge, String unavailable, String agreed, String missing) {
+    void deploymentMaxUnavailableAppliesOnlyIfMaxSurgeIsZero(
+            String ownSurge,
+            String ownUnavailable,
+            String surge,
+            String unavailable,
+            String expectedSurge,
+            String expectedUnavailable) {
         Deployment stable = new DeploymentBuilder()
                 .withNewSpec()
                 .withReplicas(4)
@@ -48,7 +53,7 @@ class SurgeLimitsTest {
             spec.maxUnavailable(unavailable);
         }
         assertThat(WorkloadStrategies.DEFAULT.limits(spec.build(), stable).surgeLimits())
-                .isEqualTo(new SurgeLimits(agreed, missing));
+                .isEqualTo(new SurgeLimits(expectedSurge, expectedUnavailable));
     }
 
     @Test

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class TemplateHashTest {
 
     @Test
-    void theDeploymentControllersOwnLabelDoesNotCount() {
+    void podTemplateHashLabelIsIgnored() {
         PodTemplateSpec hashed = new PodTemplateSpecBuilder(template("1"))
                 .editMetadata()
                 .addToLabels("pod-template-hash", "5d8f")
@@ -27,7 +27,7 @@ class TemplateHashTest {
     }
 
     @Test
-    void quantitiesCountByTheirValue() {
+    void quantitiesAreComparedByValue() {
         assertThat(TemplateHash.same(template("1"), template("1000m"))).isTrue();
         assertThat(TemplateHash.same(template("1"), template("1001m"))).isFalse();
     }

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class WrongTurnTest {
     private static final RolloutGoal PROMOTE = new RolloutGoal.Promote();
     private static final int PODS = 4;
-    private static final String BEGIN = "for the hand-over";
+    private static final String HAND_OVER_START = "for the hand-over";
 
     /**
      * The write numbers of a hand-over with two earlier revisions, from pausing the Deployment to removing the labels.
@@ -31,13 +31,13 @@ class WrongTurnTest {
     }
 
     /** Sets up a hand-over in which the given edit runs after the n-th write. */
-    private static Sim disturbed(int n, java.util.function.Consumer<Sim> turn) {
-        Sim sim = Sim.whole(n, PODS, "cart:v0", "cart:v1");
+    private static Sim disturbed(int n, java.util.function.Consumer<Sim> edit) {
+        Sim sim = Sim.readyToPromote(n, PODS, "cart:v0", "cart:v1");
         int[] done = {0};
         sim.afterWrite = () -> {
-            boolean begun = sim.log.stream().anyMatch(line -> line.contains(BEGIN));
-            if (begun && ++done[0] == n) {
-                turn.accept(sim);
+            boolean started = sim.log.stream().anyMatch(line -> line.contains(HAND_OVER_START));
+            if (started && ++done[0] == n) {
+                edit.accept(sim);
             }
         };
         return sim;
@@ -45,26 +45,26 @@ class WrongTurnTest {
 
     @ParameterizedTest
     @MethodSource("writes")
-    void aScaleIsTheNewWantedNumber(int n) {
+    void scalingDuringHandOverSetsDesiredCount(int n) {
         Sim sim = disturbed(
                 n, s -> s.edit("cart", d -> d.editSpec().withReplicas(6).endSpec()));
         String uid = sim.stable().getMetadata().getUid();
-        Map<String, Integer> before = sim.living();
+        Map<String, Integer> before = sim.activePods();
         assertThat(sim.reach(PROMOTE).end()).isEqualTo(End.NEW);
         sim.assertEnded("cart:v2", 6, uid);
-        assertThat(sim.living()).as(sim::tail).containsAllEntriesOf(before);
+        assertThat(sim.activePods()).as(sim::tail).containsAllEntriesOf(before);
     }
 
     @ParameterizedTest
     @MethodSource("writes")
-    void anUnpauseIsNoticedAndCostsNoPodOfTheCanary(int n) {
+    void unpauseDuringHandOverReplacesNoPod(int n) {
         Sim sim = disturbed(
                 n, s -> s.edit("cart", d -> d.editSpec().withPaused(null).endSpec()));
         String uid = sim.stable().getMetadata().getUid();
-        Map<String, Integer> before = sim.living();
+        Map<String, Integer> before = sim.activePods();
         assertThat(sim.reach(PROMOTE).end()).isEqualTo(End.NEW);
         sim.assertEnded("cart:v2", PODS, uid);
-        assertThat(sim.living()).as(sim::tail).isEqualTo(before);
+        assertThat(sim.activePods()).as(sim::tail).isEqualTo(before);
     }
 
     /** While the canary exists, the edit stops the release. Afterwards it is an ordinary rollout by the user. */
@@ -97,7 +97,7 @@ class WrongTurnTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3, 5, 6})
-    void goingBackAfterAnotherTemplateWasWrittenKeepsThatTemplate(int n) {
+    void rollbackAfterTemplateEditKeepsTheEdit(int n) {
         Sim sim = disturbed(n, s -> s.edit("cart", WrongTurnTest::hotfix));
         String uid = sim.stable().getMetadata().getUid();
         assertThat(sim.drive(PROMOTE)).isInstanceOf(RolloutAction.Stop.class);
@@ -125,13 +125,13 @@ class WrongTurnTest {
 
     @ParameterizedTest
     @MethodSource("writes")
-    void goingBackFinishesTheHandOverFirst(int n) {
+    void rollbackFinishesTheHandOverFirst(int n) {
         Sim sim = disturbed(n, s -> {});
         String uid = sim.stable().getMetadata().getUid();
         int[] writes = {0};
         while (writes[0] < n) {
-            boolean begun = sim.log.stream().anyMatch(line -> line.contains(BEGIN));
-            writes[0] += sim.step(PROMOTE) instanceof RolloutAction.Write && begun ? 1 : 0;
+            boolean started = sim.log.stream().anyMatch(line -> line.contains(HAND_OVER_START));
+            writes[0] += sim.step(PROMOTE) instanceof RolloutAction.Write && started ? 1 : 0;
             if (sim.decide(PROMOTE) instanceof RolloutAction.Reached) {
                 break;
             }

@@ -15,7 +15,7 @@ class ApplyMergeTest {
             .build();
 
     @Test
-    void whatOthersSetStays() {
+    void fieldsSetByOtherClientsAreKept() {
         assertMerged("{}", "{spec: {containers: [{name: 'cart', image: 'cart:2'}]}}", """
             {metadata: {annotations: {restartedAt: 'today'}}, spec: {containers: [
               {name: 'mesh', image: 'mesh:7'}, {name: 'cart', image: 'cart:1', env: [{name: 'FLAG', value: 'on'}]}]}}
@@ -26,7 +26,7 @@ class ApplyMergeTest {
     }
 
     @Test
-    void whatWasAppliedAndIsNoLongerInTheFileGoes() {
+    void appliedFieldsMissingFromTheManifestAreRemoved() {
         assertMerged("""
             {spec: {hostNetwork: true, containers: [{name: 'cart', env: [{name: 'OLD'}, {name: 'URL'}]}, {name: 'log'}]}}
             """, "{spec: {containers: [{name: 'cart', env: [{name: 'URL', value: 'b'}]}]}}", """
@@ -40,7 +40,7 @@ class ApplyMergeTest {
     }
 
     @Test
-    void theOrderOfTheFileCounts() {
+    void listItemsFollowTheManifestOrder() {
         assertMerged(
                 "{}",
                 "{env: [{name: 'A'}, {name: 'NEW'}, {name: 'B'}]}",
@@ -49,7 +49,7 @@ class ApplyMergeTest {
     }
 
     @Test
-    void aVolumeOfAnotherTypeLosesTheFieldsOfItsTypeBefore() {
+    void changingAVolumeTypeRemovesTheOldTypesFields() {
         assertMerged(
                 "{}",
                 "{volumes: [{name: 'data', secret: {secretName: 's'}}]}",
@@ -73,8 +73,8 @@ class ApplyMergeTest {
                 "{ports: [" + dns + ", {containerPort: 1, protocol: 'TCP'}]}");
     }
 
-    private static void assertMerged(String before, String file, String now, String merged) {
-        assertThat((JsonNode) ApplyMerge.of(read(before), read(file), read(now)))
+    private static void assertMerged(String before, String file, String live, String merged) {
+        assertThat((JsonNode) ApplyMerge.of(read(before), read(file), read(live)))
                 .isEqualTo(read(merged));
     }
 

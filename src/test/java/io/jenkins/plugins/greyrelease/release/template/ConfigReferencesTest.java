@@ -51,23 +51,23 @@ class ConfigReferencesTest {
     }
 
     @Test
-    void everyPlaceThatNamesTheConfigurationGetsTheNewOne() {
-        PodTemplateSpec fresh = with(READS, Place.AS_THE_TEMPLATE_SAYS).orElseThrow();
-        assertThat(ConfigReferences.names(fresh)).containsExactlyInAnyOrder(NAME, "cart-config-extra");
-        assertThat(fresh)
+    void everyReferenceIsUpdatedToTheNewConfigMap() {
+        PodTemplateSpec updated = with(READS, Place.AS_THE_TEMPLATE_SAYS).orElseThrow();
+        assertThat(ConfigReferences.names(updated)).containsExactlyInAnyOrder(NAME, "cart-config-extra");
+        assertThat(updated)
                 .isEqualTo(template(READS.replace("cart-config-0123456789", "cart-config")
                         .replace("cart-config,", NAME + ",")
                         .replace("cart-config}", NAME + "}")));
     }
 
     @Test
-    void anotherConfigMapMakesRoom() {
+    void anExplicitlyNamedConfigMapIsReplaced() {
         Place place = new Place(Optional.empty(), Optional.empty(), Optional.of("cart-config-extra"));
         assertThat(ConfigReferences.names(with(READS, place).orElseThrow())).containsExactly(NAME);
     }
 
     @Test
-    void aTemplateThatNamesNoneMountsItWhereTheAppRuns() {
+    void withoutReferencesTheConfigIsMountedInTheAppsContainers() {
         assertThat(with(READS_NOTHING, mounted("/etc/cart", null))).contains(template("""
             spec:
               initContainers:
@@ -80,7 +80,7 @@ class ConfigReferencesTest {
     }
 
     @Test
-    void theSameMountIsNoOtherTemplateAndAnotherPathMovesIt() {
+    void sameMountPathIsUnchangedAndANewPathMovesTheMount() {
         PodTemplateSpec first =
                 with(READS_NOTHING, mounted("/etc/cart", "cart")).orElseThrow();
         String yaml = Serialization.asYaml(first);
@@ -93,15 +93,15 @@ class ConfigReferencesTest {
     }
 
     @Test
-    void aConfigMapThatIsMountedThereMakesRoomAndNothingElseDoes() {
+    void onlyAConfigMapVolumeAtTheMountPathIsReplaced() {
         String there = """
             spec:
               containers: [{name: cart, image: 'shop/cart:1', volumeMounts: [{name: v, mountPath: /etc/cart/}]}]
               volumes: [{name: v, %s}]
             """;
-        PodTemplateSpec fresh = with(there.formatted("configMap: {name: old}"), mounted("/etc/cart", null))
+        PodTemplateSpec updated = with(there.formatted("configMap: {name: old}"), mounted("/etc/cart", null))
                 .orElseThrow();
-        assertThat(ConfigReferences.names(fresh)).containsExactly(NAME);
+        assertThat(ConfigReferences.names(updated)).containsExactly(NAME);
         assertThat(with(there.formatted("secret: {secretName: old}"), mounted("/etc/cart", null)))
                 .isEmpty();
         assertThat(problems.found())
@@ -111,7 +111,7 @@ class ConfigReferencesTest {
     }
 
     @Test
-    void whatPodsWouldNotReadOrNotStartWithIsRefused() {
+    void unusedConfigUnknownContainerAndMissingKeyAreRejected() {
         assertThat(with(READS_NOTHING, Place.AS_THE_TEMPLATE_SAYS)).isEmpty();
         assertThat(with(READS_NOTHING, mounted("/etc/cart", "nginx"))).isEmpty();
         assertThat(with(READS.replace("key: cart.yaml}}}", "key: LOG_LEVEL}}}"), Place.AS_THE_TEMPLATE_SAYS))
@@ -123,11 +123,11 @@ class ConfigReferencesTest {
     }
 
     @Test
-    void aManifestAloneKeepsTheConfigurationThatRuns() {
-        PodTemplateSpec runs = with(READS, Place.AS_THE_TEMPLATE_SAYS).orElseThrow();
+    void aManifestWithoutConfigKeepsTheLiveConfiguration() {
+        PodTemplateSpec live = with(READS, Place.AS_THE_TEMPLATE_SAYS).orElseThrow();
         PodTemplateSpec manifest = template(READS.replace("cart-config-0123456789", "cart-config"));
-        assertThat(ConfigReferences.keeping(runs, manifest, "cart")).isEqualTo(runs);
-        assertThat(ConfigReferences.keeping(template(READS_NOTHING), manifest, "cart"))
+        assertThat(ConfigReferences.withRunningConfig(live, manifest, "cart")).isEqualTo(live);
+        assertThat(ConfigReferences.withRunningConfig(template(READS_NOTHING), manifest, "cart"))
                 .isSameAs(manifest);
     }
 }

@@ -64,7 +64,7 @@ class ConfigUseTest {
         env: [{name: S, valueFrom: {configMapKeyRef: {name: OURS, key: STAGE}}}]  |
         envFrom: [{configMapRef: {name: other}}, {secretRef: {name: OURS}}]       |
         """)
-    void onlyFilesThatBecomeVariablesWithANewlineAreNamed(String container, String files) {
+    void warningListsOnlyEnvVarFilesWithATrailingNewline(String container, String files) {
         PodTemplateSpec template = template("spec: {containers: [{name: cart, " + container + "}]}");
 
         assertThat(ConfigVariables.warning(CONFIG, template, "cart")

@@ -27,7 +27,7 @@ class ManifestReleaseTest {
     private final Rig rig = new Rig(3, A);
 
     @Test
-    void fieldsThatOthersSetStayAndThoseThatTheFileNoLongerHasGo() {
+    void externalFieldsAreKeptAndFieldsDroppedFromTheManifestAreRemoved() {
         Deployment first = file("cart:v1", "env: [{name: URL, value: db}, {name: OLD, value: x}]");
         rig.app(A, applied(first)).settled();
         rig.edit(A, "cart", cart -> cart.editSpec()
@@ -63,7 +63,7 @@ class ManifestReleaseTest {
     }
 
     @Test
-    void whatAnEarlierReleaseBroughtGoesTooAndKubectlHasTheLastWord() {
+    void fieldsFromAnEarlierReleaseOrALaterKubectlApplyAreRemoved() {
         rig.app(A, applied(file("cart:v1", "env: [{name: URL, value: db}]"))).settled();
         released(file("cart:v2", "env: [{name: URL, value: db}, {name: NEW, value: x}]"));
         assertThat(env()).containsExactly("URL", "NEW");
@@ -92,7 +92,7 @@ class ManifestReleaseTest {
     }
 
     @Test
-    void theManifestOfWhatRunsIsNothingToRelease() {
+    void anUnchangedManifestIsNothingToRelease() {
         rig.app(A, Rig.deployment("cart", 4, "cart:v1")).settled();
         ReleaseResult result = rig.end(rig.start(rig.specs("cart", Rig.rest())
                 .manifest(Rig.deployment("cart", 4, "cart:v1"))
@@ -101,13 +101,13 @@ class ManifestReleaseTest {
     }
 
     @Test
-    void whatAReleaseLeavesAsItIsIsSaidAtTheBeginningAndToVoters() {
+    void unappliedFieldsAreLoggedAndReportedToApprovers() {
         rig.app(A, Rig.deployment("cart", 2, "cart:v1")).settled();
         Release release = rig.start(rig.specs("cart", Rig.rest())
                 .manifest(Rig.deployment("cart", 4, "cart:v2"))
                 .build());
         assertThat(rig.end(release).outcome()).as(rig::tail).isEqualTo(Outcome.RELEASED);
-        assertThat(rig.said("replicas 4 instead of 2")).as(rig::tail).isTrue();
+        assertThat(rig.hasLogged("replicas 4 instead of 2")).as(rig::tail).isTrue();
         assertThat(release.notApplied())
                 .containsExactly(
                         "gd9-a: not applied, since a release changes the pod template only: replicas 4 instead of 2",
@@ -149,7 +149,7 @@ class ManifestReleaseTest {
     }
 
     @Test
-    void labelsThatTheSelectorNeedsAreAskedForByName() {
+    void labelsThatDoNotMatchTheSelectorAreRejected() {
         rig.app(A, Rig.deployment("cart", 4, "cart:v1")).settled();
         Deployment other = new DeploymentBuilder(Rig.deployment("cart", 4, "cart:v2"))
                 .editSpec()

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class OwnedFieldsTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String CART = "k:{\"name\":\"cart\"}";
-    private static final ManagedFieldsEntry MAKER = entry("kubectl", "Apply", """
+    private static final ManagedFieldsEntry APPLIER = entry("kubectl", "Apply", """
         {'f:spec': {'f:selector': {}, 'f:template': {'f:spec': {'f:hostNetwork': {}, 'f:containers': {
           '%s': {'.': {}, 'f:name': {}, 'f:image': {}, 'f:env': {
             'k:{"name":"OLD"}': {'.': {}, 'f:name': {}, 'f:value': {}}}},
@@ -24,15 +24,15 @@ class OwnedFieldsTest {
         {'f:spec': {'f:template': {'f:spec': {'f:containers': {
           '%s': {'f:env': {'k:{"name":"FLAG"}': {'.': {}, 'f:name': {}, 'f:value': {}}}}}}}}}
         """.formatted(CART));
-    private static final String NOW = """
+    private static final String LIVE = """
         {'spec': {'hostNetwork': true, 'containers': [
           {'name': 'cart', 'image': 'cart:1', 'env': [{'name': 'OLD', 'value': 'a'}, {'name': 'FLAG', 'value': 'on'}]},
           {'name': 'log', 'image': 'log:1'}]}}
         """;
 
     @Test
-    void whatServerSideApplyMadeGoesAndWhatOthersSetStays() {
-        assertThat(applied(MAKER, OTHER)).isEqualTo(read("""
+    void serverSideAppliedFieldsAreRemovedAndOtherFieldsAreKept() {
+        assertThat(applied(APPLIER, OTHER)).isEqualTo(read("""
             {'spec': {'containers': [
               {'name': 'cart', 'image': 'cart:1', 'env': [{'name': 'FLAG', 'value': 'on'}]}]}}
             """));
@@ -41,8 +41,8 @@ class OwnedFieldsTest {
     private static JsonNode applied(ManagedFieldsEntry... managed) {
         ObjectNode before = JSON.createObjectNode();
         ObjectNode file = (ObjectNode) read("{'spec': {'containers': [{'name': 'cart', 'image': 'cart:1'}]}}");
-        new OwnedFields(List.of(managed)).addTo(before, file, read(NOW));
-        return ApplyMerge.of(before, file, read(NOW));
+        new OwnedFields(List.of(managed)).addTo(before, file, read(LIVE));
+        return ApplyMerge.of(before, file, read(LIVE));
     }
 
     private static ManagedFieldsEntry entry(String manager, String operation, String fields) {

@@ -65,14 +65,14 @@ class SpoiledModesTest {
     }
 
     private List<SpoiledModes> found() {
-        CompletableFuture<List<SpoiledModes>> asked = SpoiledModes.find(
+        CompletableFuture<List<SpoiledModes>> future = SpoiledModes.find(
                 rig.fleet(new ControllerProcess()).members().get(0).cluster(), Rig.NS);
-        rig.until(asked::isDone);
-        return asked.join();
+        rig.until(future::isDone);
+        return future.join();
     }
 
     @Test
-    void modesThatAnOldReplicaSetHasRightAreNamedAndThePatchMendsThem() {
+    void corruptedModesAreFoundFromAnOldReplicaSetAndFixedByThePatch() {
         ran(keys("keys", 0770, 0620), keys("keys", 4, 0));
 
         SpoiledModes cart = found().get(0);
@@ -90,20 +90,20 @@ class SpoiledModesTest {
     }
 
     @Test
-    void whatSomebodyChangedOnPurposeIsLeftAlone() {
+    void intentionalModeChangesAreNotReported() {
         ran(keys("keys", 0770, 0620), keys("others", 4, 0), keys("others", 0400, 0));
         assertThat(found()).isEmpty();
     }
 
     @Test
-    void aModeOfAManifestThatWasReadAsADecimalNumberIsPutRightToo() {
+    void anOctalModeThatWasParsedAsDecimalIsReported() {
         ran(keys("keys", 0400, 0440), keys("keys", 0, 440));
         assertThat(found().get(0).changes())
                 .containsExactly("volume keys: 0000, it was 0400", "volume keys: 0670, it was 0440");
     }
 
     @Test
-    void whereNoReplicaSetTellsAnyMoreTheAppliedManifestDoes() {
+    void lastAppliedAnnotationIsUsedWhenNoReplicaSetHasTheMode() {
         Deployment app = with(Rig.deployment("cart", 2, "cart:v1"), keys("keys", 4, 0));
         app.getMetadata().setAnnotations(Map.of("kubectl.kubernetes.io/last-applied-configuration", """
             {"spec":{"template":{"spec":{"volumes":[{"name":"keys","secret":{"secretName":"keys",
@@ -116,7 +116,7 @@ class SpoiledModesTest {
     }
 
     @Test
-    void whereNothingTellsAnyMoreTheLikeliestIsNamedAsSuchIfAReleaseWasThere() {
+    void withoutHistoryALikelyModeIsReportedOnlyAfterARelease() {
         ran(keys("keys", 4, 0400));
         assertThat(found()).isEmpty();
         rig.end(rig.start(rig.specs("cart", Rig.rest()).build()));

@@ -36,7 +36,7 @@ class TemplateLinesTest {
     }
 
     @Test
-    void secretsAreHiddenWherePeopleWriteTexts() {
+    void secretsInArgsAndEnvAreRedacted() {
         PodTemplateSpec after = patched(CART, """
                 {spec: {automountServiceAccountToken: false,
                   containers: [{name: cart, args: ['--token=xyz', "a\\nb"], env: [{name: DB_PASSWORD, value: new}]}]}}""");

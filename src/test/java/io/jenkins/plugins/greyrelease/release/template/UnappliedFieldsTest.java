@@ -14,8 +14,8 @@ class UnappliedFieldsTest {
     private static final Autoscalers NONE = new Autoscalers.None();
 
     @Test
-    void whatDiffersOutsideThePodTemplateIsNamedWithTheCommandThatBringsIt() {
-        Deployment now = deployment("labels: {app: cart, tier: web}", """
+    void differencesOutsideTheTemplateAreListedWithAPatchCommand() {
+        Deployment live = deployment("labels: {app: cart, tier: web}", """
             replicas: 2
               revisionHistoryLimit: 10
               progressDeadlineSeconds: 600
@@ -28,38 +28,38 @@ class UnappliedFieldsTest {
               strategy: {rollingUpdate: {maxSurge: 1}}\
             """);
 
-        UnappliedFields rest =
-                UnappliedFields.of(new Change.Manifest("cart.yaml", file, Optional.empty()), now, 2, NONE);
+        UnappliedFields unapplied =
+                UnappliedFields.of(new Change.Manifest("cart.yaml", file, Optional.empty()), live, 2, NONE);
 
-        assertThat(rest.differences())
+        assertThat(unapplied.differences())
                 .containsExactlyInAnyOrder(
                         "replicas 4 instead of 2",
                         "strategy.rollingUpdate.maxSurge 1 instead of 25%",
                         "label team shop");
-        assertThat(rest.commands())
+        assertThat(unapplied.commands())
                 .containsExactly("kubectl patch deployment cart --namespace shop --type merge --patch"
                         + " '{\"spec\":{\"replicas\":4,\"strategy\":{\"rollingUpdate\":{\"maxSurge\":1}}},"
                         + "\"metadata\":{\"labels\":{\"team\":\"shop\"}}}'");
     }
 
     @Test
-    void theFieldsOfAnotherStrategyGoWithIt() {
-        Deployment now =
+    void changingTheStrategyTypeRemovesTheOldStrategysFields() {
+        Deployment live =
                 deployment("", "strategy: {type: RollingUpdate, rollingUpdate: {maxSurge: 25%, maxUnavailable: 25%}}");
         Deployment file = deployment("", "strategy: {type: Recreate}");
-        assertThat(UnappliedFields.of(new Change.Manifest("cart.yaml", file, Optional.empty()), now, 1, NONE)
+        assertThat(UnappliedFields.of(new Change.Manifest("cart.yaml", file, Optional.empty()), live, 1, NONE)
                         .commands())
                 .containsExactly("kubectl patch deployment cart --namespace shop --type merge --patch"
                         + " '{\"spec\":{\"strategy\":{\"type\":\"Recreate\",\"rollingUpdate\":null}}}'");
     }
 
     @Test
-    void annotationsComeFromTheFileSoThatNobodyReadsThem() {
+    void annotationValuesAreReadFromTheFileAndNotShown() {
         Deployment file = deployment("annotations: {example.com/login: 's3cret'}", "replicas: 1");
-        UnappliedFields rest = UnappliedFields.of(
+        UnappliedFields unapplied = UnappliedFields.of(
                 new Change.Manifest("it's.yaml", file, Optional.empty()), deployment("", "replicas: 1"), 1, NONE);
-        assertThat(rest.differences()).containsExactly("annotation example.com/login");
-        assertThat(rest.commands())
+        assertThat(unapplied.differences()).containsExactly("annotation example.com/login");
+        assertThat(unapplied.commands())
                 .containsExactly("kubectl annotate deployment cart --namespace shop --overwrite"
                         + " example.com/login=\"$(kubectl create --dry-run=client --filename 'it'\\''s.yaml'"
                         + " --output go-template='{{if eq .kind \"Deployment\"}}{{if eq .metadata.name \"cart\"}}"
@@ -67,11 +67,11 @@ class UnappliedFieldsTest {
     }
 
     @Test
-    void replicasThatAnAutoscalerOwnsAreNoAdvice() {
+    void replicasAreIgnoredWhenAnAutoscalerOwnsThem() {
         Deployment file = deployment("", "replicas: 4");
-        Deployment now = deployment("", "replicas: 2");
+        Deployment live = deployment("", "replicas: 2");
         Autoscalers conflict = new Autoscalers.Conflict(List.of("two of them"));
-        assertThat(UnappliedFields.of(new Change.Manifest("cart.yaml", file, Optional.empty()), now, 2, conflict))
+        assertThat(UnappliedFields.of(new Change.Manifest("cart.yaml", file, Optional.empty()), live, 2, conflict))
                 .isEqualTo(UnappliedFields.NOTHING);
     }
 

@@ -22,7 +22,7 @@ class BlueGreenTest {
     }
 
     @Test
-    void aServiceIsSwitchedOnceAndOthersKeepTheirPods() {
+    void theAppsServiceIsSwitchedOnceAndASharedServiceIsUnchanged() {
         service("all", "ClusterIP", "{site: shop}", "[{port: 80}]");
         JsonNode shared = shop.get(Kind.SERVICE, "all");
         var before = shop.state();
@@ -78,16 +78,16 @@ class BlueGreenTest {
     }
 
     @Test
-    void oldPodsStayAsLongAsTheLabelOfTheRouteSays() {
+    void oldPodsAreKeptForTheRoutesFollowedWithinDuration() {
         shop.route("cart", Shop.rule("/", "cart"));
         shop.edit(Kind.HTTP_ROUTE, "cart", route -> route.withObject("/metadata/labels")
                 .put(FollowedWithin.LABEL, "3m"));
         Shop.Checking release = shop.untilCheck(Shop.blueGreen());
 
         release.verdict().complete(new Verdict.Passed());
-        shop.rig.untilSaid("send 100 %");
+        shop.rig.untilLogged("send 100 %");
         Duration switchedAt = shop.rig.time.elapsed();
-        shop.rig.untilSaid("scale stable cart");
+        shop.rig.untilLogged("scale stable cart");
 
         assertThat(shop.rig.time.elapsed().minus(switchedAt)).isBetween(Duration.ofMinutes(3), Duration.ofSeconds(185));
     }

@@ -39,11 +39,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 class CheckProgressTest {
     private static final String CLUSTER = "gd9-a";
     private static final String ROUTE = "[{\"backendRefs\": [{\"name\": \"cart\", \"port\": 80, \"weight\": 1}]}]";
-    private static final Duration HOLD = Duration.ofMinutes(10);
+    private static final Duration SOAK = Duration.ofMinutes(10);
 
     private Rig rig;
     private Gateway gateway;
-    private ControllerProcess life;
+    private ControllerProcess process;
     private Release release;
 
     private static LongStream seeds() {
@@ -59,7 +59,7 @@ class CheckProgressTest {
     private ReleaseSpec blueGreen() {
         return rig.specs("cart", Rig.rest())
                 .traffic(Shop.blueGreen())
-                .soak(HOLD)
+                .soak(SOAK)
                 .build();
     }
 
@@ -70,20 +70,20 @@ class CheckProgressTest {
     }
 
     private void start(ReleaseSpec spec) {
-        life = new ControllerProcess();
-        release = rig.rollouts(life).start(spec, rig, IfBusy.REFUSE);
+        process = new ControllerProcess();
+        release = rig.rollouts(process).start(spec, rig, IfBusy.REFUSE);
     }
 
     /** Starts a process that dies at one of its next writes, or after some time. */
     private void startDoomed(ReleaseSpec spec, SplittableRandom random) {
         start(spec);
-        life.dieAt(
+        process.dieAt(
                 call -> call.write()
                         && !call.kind().equals(Kind.LEASE)
                         && !call.kind().equals(Kind.CONFIG_MAP),
                 1 + random.nextInt(7),
                 random.nextBoolean() ? ControllerProcess.Moment.BEFORE : ControllerProcess.Moment.AFTER);
-        rig.time.after(Duration.ofSeconds(random.nextInt(20, 400)), life::die);
+        rig.time.after(Duration.ofSeconds(random.nextInt(20, 400)), process::die);
     }
 
     private int oldPods() {
@@ -100,14 +100,14 @@ class CheckProgressTest {
     }
 
     private String shift(int batch, int tenths, boolean allowDecrease) {
-        CompletableFuture<String> answer = release.shift(new TrafficShift(CLUSTER, batch, tenths, allowDecrease));
-        rig.until(answer::isDone);
-        return answer.join();
+        CompletableFuture<String> response = release.shift(new TrafficShift(CLUSTER, batch, tenths, allowDecrease));
+        rig.until(response::isDone);
+        return response.join();
     }
 
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
-    void killsNeitherRepeatTheCheckOfASwitchNorChangeItsHold(long seed) {
+    void killsNeitherRepeatTheCheckOfASwitchNorChangeItsSoak(long seed) {
         setUp(seed);
         SplittableRandom random = new SplittableRandom(seed);
         List<Integer> checksAfterSwitch = new ArrayList<>();
@@ -123,17 +123,17 @@ class CheckProgressTest {
             assertThat(starts++).as(rig::tail).isLessThan(60);
             startDoomed(blueGreen(), random);
             if (switched == null) {
-                rig.until(() -> !life.alive() || isSwitched());
+                rig.until(() -> !process.alive() || isSwitched());
                 switched = isSwitched() ? rig.time.elapsed() : null;
             }
-            rig.until(() -> !life.alive() || oldPods() < 4);
+            rig.until(() -> !process.alive() || oldPods() < 4);
             if (oldPods() == 4 && random.nextInt(4) == 0) {
                 rig.time.advance(Duration.ofMinutes(random.nextInt(15)));
                 switched = switched == null && isSwitched() ? rig.time.elapsed().minusMinutes(15) : switched;
             }
         }
-        assertThat(rig.time.elapsed().minus(switched)).as(rig::tail).isGreaterThanOrEqualTo(HOLD);
-        life.die();
+        assertThat(rig.time.elapsed().minus(switched)).as(rig::tail).isGreaterThanOrEqualTo(SOAK);
+        process.die();
         start(blueGreen());
 
         assertThat(rig.end(release).outcome()).as(rig::tail).isEqualTo(Outcome.RELEASED);
@@ -164,19 +164,19 @@ class CheckProgressTest {
         ReleaseSpec spec = weights(10, 1000);
         CompletableFuture<Verdict> verdict = startUntilCheck(spec);
         for (int percent : List.of(5, 20, 40, 40)) {
-            CompletableFuture<String> answer;
+            CompletableFuture<String> response;
             do {
                 int checks = rig.checks.size();
-                life.die();
+                process.die();
                 startDoomed(spec, random);
-                rig.until(() -> !life.alive() || rig.checks.size() > checks);
-                CompletableFuture<String> asked = release.shift(new TrafficShift(CLUSTER, 1, percent * 10, false));
-                rig.until(() -> !life.alive() || asked.isDone());
-                answer = asked;
-            } while (!answer.isDone());
-            assertThat(answer).isCompletedWithValue("the new version gets " + percent + ".0 % of the requests");
+                rig.until(() -> !process.alive() || rig.checks.size() > checks);
+                CompletableFuture<String> request = release.shift(new TrafficShift(CLUSTER, 1, percent * 10, false));
+                rig.until(() -> !process.alive() || request.isDone());
+                response = request;
+            } while (!response.isDone());
+            assertThat(response).isCompletedWithValue("the new version gets " + percent + ".0 % of the requests");
         }
-        life.die();
+        process.die();
         start(spec);
         rig.time.advance(Duration.ofMinutes(2));
 
@@ -187,17 +187,17 @@ class CheckProgressTest {
     }
 
     @Test
-    void podsThatFailWhileNoProcessRunsAreNoticedAlthoughTheHoldIsOver() {
+    void podsThatFailWhileNoProcessRunsAreDetectedAfterTheSoak() {
         setUp(1);
         rig.images.get(CLUSTER).set("cart:v2", ImageBehaviour.NORMAL.crashesAfter(Duration.ofMinutes(8)));
         start(blueGreen());
-        rig.untilSaid("soak after batch 1 has started");
-        life.die();
-        rig.time.advance(HOLD.plusMinutes(1));
+        rig.untilLogged("soak after batch 1 has started");
+        process.die();
+        rig.time.advance(SOAK.plusMinutes(1));
         start(blueGreen());
 
         assertThat(rig.end(release).outcome()).as(rig::tail).isEqualTo(Outcome.ROLLED_BACK);
-        assertThat(rig.said("promote canary")).isFalse();
+        assertThat(rig.hasLogged("promote canary")).isFalse();
     }
 
     @Test
@@ -207,8 +207,8 @@ class CheckProgressTest {
         CompletableFuture<Verdict> verdict = startUntilCheck(spec);
         rig.until(release.command(Command.PAUSE, "Ann")::isDone);
         verdict.complete(new Verdict.Passed());
-        rig.untilSaid("the check of batch 1 has passed");
-        life.die();
+        rig.untilLogged("the check of batch 1 has passed");
+        process.die();
         start(spec);
         rig.time.advance(Duration.ofMinutes(2));
         release.command(Command.RESUME, "Ann");
@@ -218,20 +218,20 @@ class CheckProgressTest {
     }
 
     @Test
-    void labelsThatAnEarlierReleaseLeftSkipNoCheck() {
+    void aStalePassedLabelIsRemovedWhenAReleaseStarts() {
         setUp(1);
         rig.edit(CLUSTER, "cart", app -> app.editMetadata()
                 .addToLabels(ReleaseLabels.PASSED, "1")
                 .endMetadata());
         rig.settled();
         start(blueGreen());
-        rig.untilSaid("create canary");
+        rig.untilLogged("create canary");
 
         assertThat(rig.stable(CLUSTER, "cart").getMetadata().getLabels()).doesNotContainKey(ReleaseLabels.PASSED);
     }
 
     @Test
-    void theLastBatchKeepsItsShareUnlessADecreaseIsMeant() {
+    void theLastBatchKeepsItsShareUnlessADecreaseIsAllowed() {
         setUp(1);
         CompletableFuture<Verdict> first = startUntilCheck(weights(100, 1000));
         shift(1, 300, false);

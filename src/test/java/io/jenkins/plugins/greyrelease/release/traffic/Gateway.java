@@ -30,9 +30,9 @@ import java.util.stream.Stream;
  */
 final class Gateway {
     /** The delay before the controller updates a route's observedGeneration. */
-    private static final Duration READ = Duration.ofMillis(40);
+    private static final Duration STATUS_DELAY = Duration.ofMillis(40);
 
-    private static final Duration FOLLOWED = Duration.ofMillis(2700);
+    private static final Duration APPLY_DELAY = Duration.ofMillis(2700);
 
     private final Rig rig;
     private final ApiServer server;
@@ -48,18 +48,18 @@ final class Gateway {
     private final Map<String, Optional<String>> redirects = new TreeMap<>();
 
     /** Whether the gateway rejects regular expression matches. */
-    boolean plain;
+    boolean rejectsRegex;
 
     /** Whether the controller is down, so that route status is not updated. */
-    private boolean away;
+    private boolean controllerDown;
 
     Gateway(Rig rig, String cluster) {
         this.rig = rig;
         this.server = rig.servers.get(cluster);
-        this.gateway = new SimulatedGateway(server, rig.time, this::look);
+        this.gateway = new SimulatedGateway(server, rig.time, this::recordShares);
         server.observe(change -> {
             if (change.object() instanceof GenericKubernetesResource && change.after() != null) {
-                rig.time.after(READ, this::read);
+                rig.time.after(STATUS_DELAY, this::updateStatus);
             }
         });
     }
@@ -117,15 +117,15 @@ final class Gateway {
                         .build());
         server.observe(change -> {
             if (change.after() != null && "HTTPRoute".equals(change.object().getKind())) {
-                rig.time.after(FOLLOWED, this::followAll);
+                rig.time.after(APPLY_DELAY, this::followAll);
             }
         });
-        server.podAnswers(asked -> {
-            assertThat(asked.headers().get("X-Grey-Probe")).isNotBlank();
-            assertThat(asked.port()).isEqualTo(8080);
+        server.podAnswers(request -> {
+            assertThat(request.headers().get("X-Grey-Probe")).isNotBlank();
+            assertThat(request.port()).isEqualTo(8080);
             return redirects
-                    .getOrDefault(asked.pod(), Optional.empty())
-                    .map(host -> "//" + host + ":6443" + asked.path());
+                    .getOrDefault(request.pod(), Optional.empty())
+                    .map(host -> "//" + host + ":6443" + request.path());
         });
     }
 
@@ -165,18 +165,18 @@ final class Gateway {
     }
 
     /** Stops the controller, or restarts it so that it observes the changes that it missed. */
-    void away(boolean now) {
-        away = now;
-        read();
+    void setControllerDown(boolean now) {
+        controllerDown = now;
+        updateStatus();
     }
 
-    private void read() {
+    private void updateStatus() {
         GenericKubernetesResource route =
                 server.list(Kind.HTTP_ROUTE, Rig.NS, null).stream().findFirst().orElse(null);
-        if (away || route == null) {
+        if (controllerDown || route == null) {
             return;
         }
-        boolean refused = plain && Route.of(route).rules().toString().contains("RegularExpression");
+        boolean refused = rejectsRegex && Route.of(route).rules().toString().contains("RegularExpression");
         Map<String, Object> status = Map.of(
                 "parents",
                 List.of(Map.of(
@@ -199,15 +199,15 @@ final class Gateway {
         }
     }
 
-    private void look() {
-        double fresh = 0;
+    private void recordShares() {
+        double canaryShare = 0;
         for (SimulatedGateway.Share share : gateway.shares()) {
             if (share.pods().isEmpty()) {
                 lost.add(rig.time.elapsed() + ": " + share);
             }
-            fresh += share.service().contains("-canary-") ? share.share() : 0;
+            canaryShare += share.service().contains("-canary-") ? share.share() : 0;
         }
-        long percent = Math.round(100 * fresh);
+        long percent = Math.round(100 * canaryShare);
         if (shares.isEmpty() || shares.get(shares.size() - 1) != percent) {
             shares.add(percent);
         }

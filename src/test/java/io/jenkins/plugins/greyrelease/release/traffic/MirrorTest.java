@@ -31,68 +31,68 @@ class MirrorTest {
                 .build());
     }
 
-    private String refused(int mirror, String... match) {
+    private String rejection(int mirror, String... match) {
         ReleaseResult result = rig.end(started(mirror, match));
         assertThat(result.outcome()).as(rig::tail).isEqualTo(Outcome.REFUSED);
         return result.reason();
     }
 
-    private JsonNode copies() {
+    private JsonNode mirrorFilter() {
         return Route.of(gateway.route()).rules().at("/0/filters/0/requestMirror");
     }
 
     @Test
-    void requestsAreCopiedToTheNewVersionUntilItGetsAllOfThem() {
+    void requestsAreMirroredUntilTheNewVersionGetsAllTraffic() {
         gateway.supports("HTTPRoute", MIRROR, PERCENT);
         GenericKubernetesResource before = gateway.route(PLAIN);
         Release release = started(5);
         rig.until(() -> rig.checks.size() == 1);
-        assertThat(copies().at("/backendRef/name").asText()).startsWith("cart-canary-");
-        assertThat(copies().path("percent").asInt()).isEqualTo(5);
+        assertThat(mirrorFilter().at("/backendRef/name").asText()).startsWith("cart-canary-");
+        assertThat(mirrorFilter().path("percent").asInt()).isEqualTo(5);
         rig.until(() -> rig.checks.size() == 3);
-        assertThat(copies().isMissingNode()).isTrue();
+        assertThat(mirrorFilter().isMissingNode()).isTrue();
         assertThat(rig.end(release).outcome()).as(rig::tail).isEqualTo(Outcome.RELEASED);
         assertThat(gateway.route().get("spec").toString())
                 .isEqualTo(before.get("spec").toString());
     }
 
     @Test
-    void aRollbackTakesTheCopiesBackWithTheWeights() {
+    void aRollbackRemovesTheMirrorAndRestoresTheWeights() {
         gateway.supports(MIRROR, PERCENT);
         GenericKubernetesResource before = gateway.route(PLAIN);
         rig.judge = batch -> CompletableFuture.completedFuture(
                 batch.batch() == 2 ? new Verdict.Rejected("errors") : new Verdict.Passed());
         Release release = started(5);
-        rig.untilSaid("send 0 % of the requests of HTTPRoute/cart to the new version");
+        rig.untilLogged("send 0 % of the requests of HTTPRoute/cart to the new version");
         rig.until(() -> rig.checks.size() == 2);
-        assertThat(copies().isMissingNode()).isFalse();
+        assertThat(mirrorFilter().isMissingNode()).isFalse();
         assertThat(rig.end(release).outcome()).as(rig::tail).isEqualTo(Outcome.ROLLED_BACK);
         assertThat(gateway.route().get("spec").toString())
                 .isEqualTo(before.get("spec").toString());
     }
 
     @Test
-    void aGatewayThatCannotCopyIsRefusedWithWhatToDo() {
+    void aGatewayWithoutMirrorSupportIsRejectedWithAdvice() {
         gateway.supports("HTTPRoute", "HTTPRouteQueryParamMatching");
         gateway.route(PLAIN);
-        assertThat(refused(100))
+        assertThat(rejection(100))
                 .contains("HTTPRoute/cart goes through gateway/web, which does not support HTTPRouteRequestMirror"
                         + " (status.supportedFeatures of GatewayClass traefik): leave 'mirror' out");
     }
 
     @Test
-    void aGatewayThatCopiesAllRequestsOnlyIsRefusedAPercentage() {
+    void aMirrorPercentageIsRejectedIfTheGatewayDoesNotSupportIt() {
         gateway.supports(MIRROR);
         gateway.route(PLAIN);
-        assertThat(refused(5)).contains("does not support " + PERCENT).contains("write mirror: 100, or leave it out");
+        assertThat(rejection(5)).contains("does not support " + PERCENT).contains("write mirror: 100, or leave it out");
         assertThat(rig.end(started(100)).outcome()).as(rig::tail).isEqualTo(Outcome.RELEASED);
     }
 
     @Test
-    void aMatchByQueryIsRefusedWhereTheGatewayKnowsNone() {
+    void aQueryMatchIsRejectedIfTheGatewayDoesNotSupportIt() {
         gateway.supports("HTTPRoute");
         gateway.route(PLAIN);
-        assertThat(refused(0, "query canary: 1"))
+        assertThat(rejection(0, "query canary: 1"))
                 .contains("HTTPRouteQueryParamMatching")
                 .contains("name a header");
         assertThat(rig.end(started(0, "header X-Canary: yes")).outcome())

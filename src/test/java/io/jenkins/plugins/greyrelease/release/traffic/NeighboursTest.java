@@ -73,12 +73,12 @@ class NeighboursTest {
     void aDeploymentThatJoinsTheServiceAfterPreflightPausesTheRelease() {
         shop.route("cart", CART);
         Release release = shop.rig.start(shop.spec("cart", Shop.weights()));
-        shop.rig.untilSaid("WROTE");
+        shop.rig.untilLogged("WROTE");
         release.command(Command.PAUSE, "ops");
         addSecondDeploymentBehindCart();
 
         release.command(Command.RESUME, "ops");
-        shop.rig.untilSaid("also selects the pods of deployment/cart-next");
+        shop.rig.untilLogged("also selects the pods of deployment/cart-next");
 
         assertThat(shop.rig.pods(Shop.CLUSTER, "cart:v2")).isZero();
         shop.server.delete(Rig.OWNER, Kind.DEPLOYMENT, Rig.NS, "cart-next", DeleteOptions.BACKGROUND);
@@ -184,7 +184,7 @@ class NeighboursTest {
     }
 
     @Test
-    void aRuleThatWouldLoseRequestsIsNamed() {
+    void aRuleThatWouldLoseRequestsIsReportedInTheRejection() {
         shop.route("cart", CART);
         shop.route("export", EXPORT);
 
@@ -204,7 +204,7 @@ class NeighboursTest {
     }
 
     @Test
-    void equalRulesOfTheAppInTwoRoutesAreNoConflict() {
+    void equalRulesOfTheAppInTwoRoutesDoNotConflict() {
         shop.route("first", CART);
         shop.route("second", CART);
 
@@ -212,7 +212,7 @@ class NeighboursTest {
     }
 
     @Test
-    void aRuleWithAnotherPathOrHostIsNoConflict() {
+    void aRuleWithAnotherPathOrHostDoesNotConflict() {
         shop.create(
                 Kind.HTTP_ROUTE,
                 "cart",
@@ -242,7 +242,7 @@ class NeighboursTest {
         Shop.Checking release = shop.untilCheck(Shop.users());
 
         shop.route("export", EXPORT);
-        shop.rig.untilSaid("PAUSED");
+        shop.rig.untilLogged("PAUSED");
 
         assertThat(shop.rig.tail()).contains("rule 1 of HTTPRoute/export");
         assertThat(shop.get(Kind.HTTP_ROUTE, "cart").toString()).doesNotContain("Cookie");
@@ -337,7 +337,7 @@ class NeighboursTest {
 
         shop.rig.breakImage(Shop.CLUSTER, "cart:v2");
         shop.rig.replacePods(Shop.CLUSTER, "cart:v2");
-        shop.rig.untilSaid("no pod of the new version is serving");
+        shop.rig.untilLogged("no pod of the new version is serving");
 
         assertThat(shop.get(Kind.HTTP_ROUTE, "cart").toString()).doesNotContain("X-Canary");
     }

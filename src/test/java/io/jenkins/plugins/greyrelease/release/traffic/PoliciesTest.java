@@ -87,7 +87,7 @@ class PoliciesTest {
     }
 
     @Test
-    void aPolicyThatIsVisibleAndCannotBeCopiedIsNamed() {
+    void aReadablePolicyThatCannotBeCopiedIsRejected() {
         grant("release.yaml", "traffic.yaml");
         shop.route("cart", Shop.rule("/", "cart"));
         shop.create(Kind.DESTINATION_RULE, "sticky", STICKY);

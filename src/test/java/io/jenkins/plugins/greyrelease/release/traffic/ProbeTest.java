@@ -33,7 +33,7 @@ class ProbeTest {
 
     /** The time from writing a weight until the check starts. */
     private Duration waited() {
-        rig.untilSaid("send 5 % of the requests of HTTPRoute/cart to the new version");
+        rig.untilLogged("send 5 % of the requests of HTTPRoute/cart to the new version");
         Duration written = rig.time.elapsed();
         rig.until(() -> rig.checks.size() == 1);
         return rig.time.elapsed().minus(written);
@@ -46,14 +46,14 @@ class ProbeTest {
     }
 
     private void grant(String... files) {
-        Rbac rights = rig.servers.get("gd9-a").rbac();
+        Rbac rbac = rig.servers.get("gd9-a").rbac();
         for (String file : files) {
-            rights.grant(SimulatedClusterPort.WHO, Rig.NS, Granted.role(file).getRules());
+            rbac.grant(SimulatedClusterPort.WHO, Rig.NS, Granted.role(file).getRules());
         }
     }
 
     @Test
-    void aCheckBeginsAsSoonAsAllPodsOfTheGatewayFollow() {
+    void aCheckStartsOnceAllGatewayPodsHaveAppliedTheRoute() {
         GenericKubernetesResource before = withPods(PLAIN);
         Release release = started();
         assertThat(waited()).isBetween(Duration.ofMillis(2700), Duration.ofSeconds(5));
@@ -64,12 +64,12 @@ class ProbeTest {
     }
 
     @Test
-    void aPodThatDoesNotFollowIsWaitedForAndNamed() {
+    void aStaleGatewayPodPausesTheReleaseUntilItCatchesUp() {
         withPods(PLAIN);
         Release release = started();
         rig.until(() -> rig.checks.size() == 1);
         gateway.stuck.add(gateway.podNames().findFirst().orElseThrow());
-        rig.untilSaid("PAUSED");
+        rig.untilLogged("PAUSED");
         assertThat(rig.tail()).contains("1 of 2 pods of the gateway still send requests as HTTPRoute/cart said before");
         assertThat(rig.checks).hasSize(1);
         gateway.stuck.clear();
@@ -79,36 +79,36 @@ class ProbeTest {
     }
 
     @Test
-    void oldPodsHaveTimeToAnswerTheirLastRequests() {
+    void oldPodsHaveTimeToFinishTheirLastRequests() {
         withPods(PLAIN);
         Release release = started();
-        rig.untilSaid("send 100 % of the requests of HTTPRoute/cart to the new version");
+        rig.untilLogged("send 100 % of the requests of HTTPRoute/cart to the new version");
         Duration written = rig.time.elapsed();
-        rig.untilSaid("scale stable cart from 4 to");
+        rig.untilLogged("scale stable cart from 4 to");
         assertThat(rig.time.elapsed().minus(written)).isGreaterThanOrEqualTo(Duration.ofSeconds(10));
         assertThat(rig.end(release).outcome()).as(rig::tail).isEqualTo(Outcome.RELEASED);
     }
 
     @Test
-    void aShiftInACheckEndsWhenThePodsOfTheGatewayFollow() {
+    void aShiftCompletesOnceTheGatewayPodsHaveAppliedIt() {
         withPods(PLAIN);
         rig.judge = batch -> new CompletableFuture<>();
         Release release = started();
         rig.until(() -> rig.checks.size() == 1);
         CompletableFuture<String> shift = release.shift(new TrafficShift("gd9-a", 1, 200, false));
-        rig.untilSaid("send 20 % of the requests of HTTPRoute/cart to the new version");
+        rig.untilLogged("send 20 % of the requests of HTTPRoute/cart to the new version");
         Duration written = rig.time.elapsed();
         rig.until(shift::isDone);
         assertThat(rig.time.elapsed().minus(written)).isBetween(Duration.ofMillis(2700), Duration.ofSeconds(5));
     }
 
     @Test
-    void aRollbackInTheMiddleOfAShiftGoesBackAtOnceHoweverOftenItIsAskedFor() {
+    void repeatedRollbackCommandsDuringAShiftRollBackWithoutLostRequests() {
         GenericKubernetesResource before = withPods(PLAIN);
         Release release = started();
-        rig.untilSaid("send 5 % of the requests of HTTPRoute/cart to the new version");
+        rig.untilLogged("send 5 % of the requests of HTTPRoute/cart to the new version");
         release.command(Command.ROLL_BACK_NOW, "ops");
-        rig.untilSaid("send 0 % of the requests of HTTPRoute/cart to the new version");
+        rig.untilLogged("send 0 % of the requests of HTTPRoute/cart to the new version");
         release.command(Command.ROLL_BACK_NOW, "ops");
         release.command(Command.ABORT, "ops");
         assertThat(rig.end(release).outcome()).as(rig::tail).isEqualTo(Outcome.ROLLED_BACK);
@@ -118,7 +118,7 @@ class ProbeTest {
     }
 
     @Test
-    void theRightsOfTheExampleAreEnoughToAsk() {
+    void theExampleRoleAllowsProbing() {
         withPods(PLAIN);
         grant("release.yaml", "traffic.yaml", "gateway-probes.yaml");
         started();
@@ -126,7 +126,7 @@ class ProbeTest {
     }
 
     @Test
-    void withoutThemTheWaitHasTheStatedLength() {
+    void withoutProbePermissionsTheDefaultWaitApplies() {
         withPods(PLAIN);
         grant("release.yaml", "traffic.yaml");
         Release release = started();
@@ -135,7 +135,7 @@ class ProbeTest {
     }
 
     @Test
-    void aRouteWithSixteenRulesGetsNoOther() {
+    void aRouteWithSixteenRulesGetsNoProbeRule() {
         withPods("[" + (RULE + ", ").repeat(15) + RULE + "]");
         Release release = started();
         assertThat(waited()).isBetween(Duration.ofSeconds(10), Duration.ofSeconds(11));

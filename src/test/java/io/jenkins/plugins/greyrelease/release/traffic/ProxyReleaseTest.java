@@ -82,7 +82,7 @@ class ProxyReleaseTest {
     }
 
     @Test
-    void eachBatchHasItsShareAndTheRulesAreAfterwardsAsBefore() {
+    void eachBatchGetsItsShareAndTheRulesAreRestoredAfterwards() {
         apply(RULES);
         Release release = release("ConfigMap/edge-rules");
         rig.until(() -> rig.checks.size() == 1);
@@ -94,7 +94,7 @@ class ProxyReleaseTest {
     }
 
     @Test
-    void aRollbackMovesTheRequestsFirstAndKeepsWhatOthersChanged() {
+    void aRollbackMovesTrafficFirstAndKeepsExternalEdits() {
         apply(RULES);
         rig.judge = batch -> {
             if (batch.batch() == 1) {
@@ -109,7 +109,7 @@ class ProxyReleaseTest {
         assertThat(rules()).isEqualTo(RULES.replace("\n}", ",\n  \"new\": {}\n}"));
     }
 
-    private static boolean matters(PortCall call) {
+    private static boolean isRelevantWrite(PortCall call) {
         return call.write()
                 && !call.kind().equals(Kind.LEASE)
                 && (!call.kind().equals(Kind.CONFIG_MAP) || "edge-rules".equals(call.name()));
@@ -121,16 +121,18 @@ class ProxyReleaseTest {
      */
     @ParameterizedTest
     @EnumSource(Moment.class)
-    void whoeverTakesTheReleaseBackPutsTheRulesBack(Moment moment) {
+    void aRollbackByAnotherProcessRestoresTheRules(Moment moment) {
         int died = 0;
         for (int write = 5; write < 100; write += 3) {
-            ProxyReleaseTest one = new ProxyReleaseTest();
-            one.apply(RULES);
-            ControllerProcess life = new ControllerProcess();
-            life.dieAt(ProxyReleaseTest::matters, write, moment);
-            Release first = one.rig.rollouts(life).start(one.spec("ConfigMap/edge-rules"), one.rig, IfBusy.REFUSE);
-            one.rig.until(() -> !life.alive() || first.result().isDone());
-            boolean ended = one
+            ProxyReleaseTest fixture = new ProxyReleaseTest();
+            fixture.apply(RULES);
+            ControllerProcess process = new ControllerProcess();
+            process.dieAt(ProxyReleaseTest::isRelevantWrite, write, moment);
+            Release first = fixture.rig
+                    .rollouts(process)
+                    .start(fixture.spec("ConfigMap/edge-rules"), fixture.rig, IfBusy.REFUSE);
+            fixture.rig.until(() -> !process.alive() || first.result().isDone());
+            boolean ended = fixture
                     .rig
                     .servers
                     .get("gd9-a")
@@ -140,30 +142,30 @@ class ProxyReleaseTest {
                     .keySet()
                     .stream()
                     .noneMatch(label -> label.equals("grey-release/release"));
-            if (life.alive() || ended) {
+            if (process.alive() || ended) {
                 break;
             }
             died++;
-            ReleaseSpec like = one.rig.specs("cart", Rig.rest()).build();
-            Release back = one.rig.rollouts(new ControllerProcess()).takeBack(like, one.rig);
+            ReleaseSpec like = fixture.rig.specs("cart", Rig.rest()).build();
+            Release back = fixture.rig.rollouts(new ControllerProcess()).rollBack(like, fixture.rig);
             int at = write;
-            assertThat(one.rig.end(back).outcome())
-                    .as(() -> "write " + at + "\n" + one.rig.tail())
+            assertThat(fixture.rig.end(back).outcome())
+                    .as(() -> "write " + at + "\n" + fixture.rig.tail())
                     .isEqualTo(Outcome.ROLLED_BACK);
-            one.endsClean("cart:v1");
-            assertThat(one.rules()).as("write %d", write).isEqualTo(RULES);
+            fixture.endsClean("cart:v1");
+            assertThat(fixture.rules()).as("write %d", write).isEqualTo(RULES);
         }
         assertThat(died).isGreaterThan(5);
     }
 
     @Test
-    void noPodGoesWhileTheRulesCannotBeRead() {
+    void unparsableRulesPauseTheReleaseUntilTheyAreFixed() {
         apply(RULES);
         Release release = release("ConfigMap/edge-rules");
         rig.until(() -> rig.checks.size() == 1);
         String before = rules();
         write(before + "}");
-        rig.untilSaid("PAUSED");
+        rig.untilLogged("PAUSED");
         assertThat(rig.tail()).contains("ConfigMap/edge-rules has no rules that can be read in rules.json");
         write(before);
         assertThat(rig.end(release).outcome()).as(rig::tail).isEqualTo(Outcome.RELEASED);
@@ -180,7 +182,7 @@ class ProxyReleaseTest {
     }
 
     @Test
-    void aShareOfUsersWhoseIdsAreTextIsOnTheNewVersion() {
+    void usersWithTextIdsAreRoutedByHash() {
         apply(RULES);
         Release release = rig.start(hashed("ConfigMap/edge-rules"));
         rig.until(() -> rig.checks.size() == 2);
@@ -191,7 +193,7 @@ class ProxyReleaseTest {
     }
 
     @Test
-    void idsThatAreTextAreRefusedWhereOneRouteIsNoConfigMap() {
+    void textIdsAreRejectedIfAnyRouteIsNotAConfigMap() {
         apply(RULES);
         proxy.route("[{\"backendRefs\": [{\"name\": \"cart\", \"port\": 80}]}]");
         ReleaseResult result = rig.end(rig.start(hashed("ConfigMap/edge-rules", "HTTPRoute/cart")));
@@ -204,7 +206,7 @@ class ProxyReleaseTest {
     }
 
     @Test
-    void aConfigMapIsRefusedWithWhatIsMissing() {
+    void anUnlabelledConfigMapAndAnUnsupportedKindAreRejected() {
         rig.servers.get("gd9-a").create(Rig.OWNER, Kind.CONFIG_MAP, map("app", RULES));
         ReleaseResult result = rig.end(release("ConfigMap/edge-rules", "Ingress/cart"));
         assertThat(result.outcome()).isEqualTo(Outcome.REFUSED);

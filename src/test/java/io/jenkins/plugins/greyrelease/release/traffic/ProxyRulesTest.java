@@ -58,7 +58,7 @@ class ProxyRulesTest {
     }
 
     @Test
-    void eachAppOfTheReleaseGetsItsVersionsAndTheRestStays() {
+    void splitAddsAReleaseMemberPerAppAndPreservesOtherText() {
         String divided = divided(WRITTEN, Division.of(5));
         assertThat(divided).isEqualTo(DIVIDED);
         assertThat(read(map(divided)).share()).hasValue(5);
@@ -80,7 +80,7 @@ class ProxyRulesTest {
      * old version.
      */
     @Test
-    void idsThatAreTextHaveALimitForTheirHash() {
+    void textIdsAreWrittenWithACrc32Threshold() {
         TrafficPolicy policy = new TrafficPolicy(
                 true, List.of(), List.of(), List.of(), "cookie mail", false, true, List.of(25, 100), 0, false);
         String rules = "{\"cart\":{\"endpoints\":[\"cart:80\"]}}";
@@ -91,7 +91,7 @@ class ProxyRulesTest {
     }
 
     @Test
-    void whatSomebodyChangesMeanwhileStays() {
+    void concurrentEditsAreKeptWhenTheSplitIsRemoved() {
         String formatted = """
                 {
                   "cart": {
@@ -112,7 +112,7 @@ class ProxyRulesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "[]", "{\"cart\": 1}", "{\"cart\": {}} x", "{\"cart\": {", "{\"a\": {}, \"a\": {}}"})
-    void rulesThatCannotBeReadAreSaidAndNotWritten(String rules) {
+    void invalidRulesAreReportedAndNotModified(String rules) {
         TrafficRoute<ConfigMap> route = read(map(rules));
         assertThat(route.unreadable().orElseThrow()).startsWith("ConfigMap/edge-rules has no rules that can be read");
         assertThat(route.problems(Division.of(0))).hasSize(1);
@@ -121,7 +121,7 @@ class ProxyRulesTest {
     }
 
     @Test
-    void refusesWhatCannotBeDivided() {
+    void rulesThatCannotBeSplitAreRejected() {
         String rules = "{\"cart\": {\"release\": {\"id\": \"old1\"}, \"endpoints\": [\"cart:80\", \"10.0.0.7:80\"]}}";
         ConfigMap map = map(rules);
         map.getMetadata().getLabels().put(ProxyRules.FOLLOWED_WITHIN, "soon");
@@ -134,7 +134,7 @@ class ProxyRulesTest {
     }
 
     @Test
-    void theLabelSaysHowLongProxiesTake() {
+    void followedWithinIsReadFromTheLabel() {
         assertThat(read(map(WRITTEN)).followedWithin()).isEqualTo(Duration.ofSeconds(3));
         assertThat(read(map(WRITTEN)).unreadable()).isEqualTo(Optional.empty());
     }

@@ -32,7 +32,7 @@ class RepeatedWritesTest {
         });
 
         Release release = shop.rig.start(shop.spec("cart", Shop.weights()));
-        shop.rig.untilSaid("PAUSED");
+        shop.rig.untilLogged("PAUSED");
         shop.rig.time.advance(Duration.ofHours(1));
 
         assertThat(shop.rig.tail()).contains("repeated the same write to httproute/cart 10 times within 10 minutes");
@@ -48,7 +48,7 @@ class RepeatedWritesTest {
         var before = shop.state();
         Shop.Checking release = shop.untilCheck(Shop.weights());
         shop.server.webhook(
-                (who, old, wanted) -> wanted instanceof Service service && VersionServices.isAnyReleases(service)
+                (who, old, wanted) -> wanted instanceof Service service && VersionServices.isGenerated(service)
                         ? new ServiceBuilder(service)
                                 .editSpec()
                                 .editFirstPort()
@@ -59,7 +59,7 @@ class RepeatedWritesTest {
                         : wanted);
 
         shop.edit(Kind.SERVICE, "cart-canary-" + shop.rig.checks.get(0).release(), service -> {});
-        shop.rig.untilSaid("repeated the same write to service/cart-canary");
+        shop.rig.untilLogged("repeated the same write to service/cart-canary");
 
         release.release().command(Command.ROLL_BACK_NOW, "ops");
         assertThat(shop.rig.end(release.release()).outcome()).as(shop.rig::tail).isEqualTo(Outcome.ROLLED_BACK);

@@ -64,7 +64,7 @@ class RouteRulesTest {
     }
 
     @Test
-    void dividesTheWeightOfTheAppAlone() {
+    void splitsOnlyTheAppsWeight() {
         ArrayNode divided = divided(
                 rules("[{'backendRefs': [{'name': 'cart', 'port': 80, 'weight': 1},"
                         + " {'name': 'old-cart', 'port': 80, 'weight': 2}]}]"),
@@ -78,7 +78,7 @@ class RouteRulesTest {
     }
 
     @Test
-    void sendsMatchingRequestsToTheNewVersionAlone() {
+    void sendsMatchingRequestsOnlyToTheNewVersion() {
         ArrayNode divided = divided(
                 rules("[{'matches': [{'path': {'value': '/'}}], 'backendRefs': [{'name': 'cart', 'weight': 1}]}]"),
                 0,
@@ -93,7 +93,7 @@ class RouteRulesTest {
 
     /** Gateways choose the first of two equally specific rules. */
     @Test
-    void aRuleOfSomebodyElseStaysBeforeOurs() {
+    void userRulesStayBeforeAddedRules() {
         ArrayNode before = rules("[{'name': 'all', 'backendRefs': [{'name': 'cart', 'weight': 1}]},"
                 + " {'matches': [{'headers': [{'name': 'X-Beta', 'value': 'yes'}]}],"
                 + " 'backendRefs': [{'name': 'beta', 'weight': 1}]}]");
@@ -105,7 +105,7 @@ class RouteRulesTest {
     }
 
     @Test
-    void aRuleThatSomebodyAddsMeanwhileStaysAsItIs() {
+    void aRuleAddedDuringTheReleaseIsUnchanged() {
         ArrayNode before = rules("[{'backendRefs': [{'name': 'cart', 'weight': 1}]}]");
         ArrayNode edited = divided(before, 100, List.of(TESTERS));
         ArrayNode added = rules("[{'backendRefs': [{'name': 'search', 'weight': 3}]}]");
@@ -114,7 +114,7 @@ class RouteRulesTest {
     }
 
     @Test
-    void aRuleOfWhichSomebodyTookAReferenceAwayStays() {
+    void aSplitRuleWithARemovedBackendIsKept() {
         ArrayNode edited = divided(rules("[{'backendRefs': [{'name': 'cart', 'weight': 1}]}]"), 100, List.of());
         ((ArrayNode) edited.get(0).get("backendRefs")).remove(1);
         assertThat(joined(edited)).isEqualTo(rules("[{'backendRefs': [{'name': 'cart', 'weight': 900}]}]"));
@@ -127,7 +127,7 @@ class RouteRulesTest {
     }
 
     @Test
-    void dividesRoutesOfIstioToo() {
+    void splitsAVirtualService() {
         ArrayNode rules = rules("[{'match': [{'uri': {'prefix': '/'}}],"
                 + " 'route': [{'destination': {'host': 'cart.shop.svc.cluster.local', 'port': {'number': 80}}}]}]");
         Route before = route("VirtualService", "http", rules);
@@ -151,7 +151,7 @@ class RouteRulesTest {
     }
 
     @Test
-    void copiesRequestsToTheNewVersionBesideThoseOfSomebodyElse() {
+    void mirrorIsAddedNextToAnExistingMirror() {
         ArrayNode rules = rules("[{'filters': [{'type': 'RequestMirror', 'requestMirror':"
                 + " {'backendRef': {'name': 'audit', 'port': 80}}}],"
                 + " 'backendRefs': [{'group': '', 'kind': 'Service', 'name': 'cart', 'port': 80, 'weight': 1}]}]");
@@ -170,7 +170,7 @@ class RouteRulesTest {
     }
 
     @Test
-    void copiesRequestsOfUsersWhoAreOnTheOldVersionAndNotOfTesters() {
+    void mirrorAppliesOnlyToRulesForTheOldVersion() {
         ArrayNode plain = rules("[{'backendRefs': [{'name': 'cart', 'weight': 1}]}]");
         UserShare users = new UserShare("header", "X-User-Id", UserIds.DECIMAL, 10);
         ArrayNode divided = RULES.divided(route(plain), new Division(0, 100, List.of(TESTERS), Optional.of(users)))
@@ -182,7 +182,7 @@ class RouteRulesTest {
     }
 
     @Test
-    void copiesRequestsBehindIstioToo() {
+    void mirrorIsAddedToAVirtualService() {
         ArrayNode rules = rules("[{'route': [{'destination': {'host': 'cart', 'port': {'number': 80}}}]}]");
         Route before = route("VirtualService", "http", rules);
         ArrayNode mirrored = RULES.divided(before, new Division(0, 5, List.of(), Optional.empty()))

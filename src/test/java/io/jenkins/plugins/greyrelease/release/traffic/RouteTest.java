@@ -23,13 +23,13 @@ class RouteTest {
     }
 
     @Test
-    void isUnreadWhereAGatewayKnowsAnEarlierGeneration() {
+    void unreadByListsGatewaysWithAnOldObservedGeneration() {
         assertThat(route(read("web", 4), read("intern", 3)).unreadBy()).containsExactly("intern");
         assertThat(route(read("web", 4), read("intern", 4)).unreadBy()).isEmpty();
     }
 
     @Test
-    void statusThatAControllerHasLeftBehindDoesNotCount() {
+    void staleStatusEntriesAreIgnored() {
         assertThat(route(read("web", 1), read("web", 4)).unreadBy()).isEmpty();
         assertThat(route(read("web", 4), read("removed", 1)).unreadBy()).isEmpty();
     }

@@ -53,7 +53,7 @@ class SeveralRoutesTest {
     }
 
     @Test
-    void allGetTheWeightOfTheBatchAndAreAsBeforeInTheEnd() {
+    void allRoutesGetTheBatchWeightAndAreRestoredAfterwards() {
         route(Kind.HTTP_ROUTE, "shop", "/cart", "/basket");
         route(Kind.HTTP_ROUTE, "admin", "/admin/cart");
         route(Kind.GRPC_ROUTE, "calls", "/shop.Cart");

@@ -39,7 +39,7 @@ class TrafficBackendsTest {
     }
 
     @Test
-    void aReleaseLooksForRoutesOfKnownKindsAndForOthersWhereTheyAreNamed() {
+    void builtInKindsAreDiscoveredAndOthersAreUsedOnlyWhenSpecified() {
         assertThat(names()).containsExactlyInAnyOrder("HTTPRoute", "GRPCRoute", "VirtualService");
         assertThat(names("EdgeRule/cart")).contains("EdgeRule", "HTTPRoute");
     }

@@ -29,23 +29,23 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Order(1)
 class TrafficCrashTest {
     private static final String PLAIN = "[{\"backendRefs\": [{\"name\": \"cart\", \"port\": 80, \"weight\": 1}]}]";
-    private static final int LONGEST = 200;
+    private static final int MAX_WRITES = 200;
 
-    private static boolean matters(PortCall call) {
+    private static boolean isRelevantWrite(PortCall call) {
         return call.write() && !call.kind().equals(Kind.LEASE) && !call.kind().equals(Kind.CONFIG_MAP);
     }
 
     /** Uses two clusters, with weights proportional to the pod counts. */
     @ParameterizedTest
     @CsvSource({"false, BEFORE", "false, AFTER", "true, BEFORE", "true, AFTER"})
-    void theNextProcessGoesOnOrBackAndNoRequestIsLost(boolean rejected, Moment moment) {
-        dies(rejected, moment, TrafficPolicy.of(true, List.of(), List.of()), "gd9-a", "gd9-b");
+    void theNextProcessResumesOrRollsBackWithoutLostRequests(boolean rejected, Moment moment) {
+        assertRecoversFromCrashes(rejected, moment, TrafficPolicy.of(true, List.of(), List.of()), "gd9-a", "gd9-b");
     }
 
     /** Combines weights, a header match, routing by user and mirroring. */
     @ParameterizedTest
     @CsvSource({"false, BEFORE", "false, AFTER", "true, BEFORE", "true, AFTER"})
-    void soItIsWithEverythingThatARouteCanSay(boolean rejected, Moment moment) {
+    void crashRecoveryLosesNoRequestsWithAllTrafficOptions(boolean rejected, Moment moment) {
         TrafficPolicy all = new TrafficPolicy(
                 true,
                 List.of(),
@@ -57,13 +57,14 @@ class TrafficCrashTest {
                 List.of(10, 100),
                 5,
                 false);
-        dies(rejected, moment, all, "gd9-b");
+        assertRecoversFromCrashes(rejected, moment, all, "gd9-b");
     }
 
     /** Kills the process at every second write. Together, BEFORE and AFTER cover all points between writes. */
-    private static void dies(boolean rejected, Moment moment, TrafficPolicy traffic, String... clusters) {
+    private static void assertRecoversFromCrashes(
+            boolean rejected, Moment moment, TrafficPolicy traffic, String... clusters) {
         int died = 0;
-        for (int write = 1; write < LONGEST; write += 2) {
+        for (int write = 1; write < MAX_WRITES; write += 2) {
             Rig rig = new Rig(60, clusters).app("cart", 4).settled();
             List<Gateway> gateways =
                     Stream.of(clusters).map(each -> new Gateway(rig, each)).toList();
@@ -78,14 +79,14 @@ class TrafficCrashTest {
                 failed.compareAndSet(false, fails);
                 return CompletableFuture.completedFuture(fails ? new Verdict.Rejected("errors") : new Verdict.Passed());
             };
-            ControllerProcess life = new ControllerProcess();
+            ControllerProcess process = new ControllerProcess();
             // Until the check fails, the writes are the same as in a successful release.
-            life.dieAt(call -> matters(call) && failed.get() == rejected, write, moment);
+            process.dieAt(call -> isRelevantWrite(call) && failed.get() == rejected, write, moment);
             ReleaseSpec spec =
                     rig.specs("cart", Rig.pods(1), Rig.rest()).traffic(traffic).build();
-            Release first = rig.rollouts(life).start(spec, rig, IfBusy.REFUSE);
-            rig.until(() -> !life.alive() || first.result().isDone());
-            if (life.alive()) {
+            Release first = rig.rollouts(process).start(spec, rig, IfBusy.REFUSE);
+            rig.until(() -> !process.alive() || first.result().isDone());
+            if (process.alive()) {
                 break;
             }
             died++;

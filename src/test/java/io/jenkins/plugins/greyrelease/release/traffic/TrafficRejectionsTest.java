@@ -14,7 +14,7 @@ class TrafficRejectionsTest {
     private final Shop shop = new Shop();
 
     @Test
-    void aSecondConditionOnTheSameHeader() {
+    void rejectsASecondConditionOnTheSameHeader() {
         shop.route("cart", "{matches: [{headers: [{name: cookie, value: a}]}], backendRefs: [{name: cart, port: 80}]}");
         shop.virtualService("{match: [{headers: {cookie: {regex: b}}}], route: [{destination: {host: cart}}]}");
 
@@ -24,7 +24,7 @@ class TrafficRejectionsTest {
     }
 
     @Test
-    void aQueryParameterInAGrpcRoute() {
+    void rejectsAQueryParameterInAGrpcRoute() {
         shop.create(Kind.GRPC_ROUTE, "cart", "{rules: [{backendRefs: [{name: cart, port: 80}]}]}");
 
         assertThat(shop.rejection(Shop.weights("query canary: 1")))
@@ -32,7 +32,7 @@ class TrafficRejectionsTest {
     }
 
     @Test
-    void aLimitThatOnlyTheApiServerKnows() {
+    void rejectsARouteThatExceedsAnApiServerLimit() {
         String refs = IntStream.rangeClosed(1, 9)
                 .mapToObj(port -> "{name: cart, port: " + port + "}")
                 .collect(Collectors.joining(", "));
@@ -42,7 +42,7 @@ class TrafficRejectionsTest {
     }
 
     @Test
-    void aMirrorThatWouldCopyTheRequestsOfAnotherApp() {
+    void rejectsAMirrorThatWouldCopyAnotherAppsRequests() {
         shop.virtualService(
                 "{route: [{destination: {host: cart}, weight: 50}, {destination: {host: search}, weight: 50}]}");
 
@@ -52,7 +52,7 @@ class TrafficRejectionsTest {
     }
 
     @Test
-    void aNamedRouteOfAnotherApp() {
+    void rejectsASpecifiedRouteOfAnotherApp() {
         shop.route("cart", Shop.rule("/", "cart"));
         shop.route("search", Shop.rule("/search", "search"));
         List<String> both = List.of("HTTPRoute/cart", "HTTPRoute/search");
@@ -63,7 +63,7 @@ class TrafficRejectionsTest {
     }
 
     @Test
-    void routesThatCannotBeDivided() {
+    void rejectsRoutesThatCannotBeSplit() {
         shop.create(Kind.INGRESS, "web", "{defaultBackend: {service: {name: cart, port: {number: 80}}}}");
         shop.route("cart", "{backendRefs: [{name: cart, port: 80, weight: 0}, {name: search, port: 80}]}");
         shop.create(
@@ -81,12 +81,12 @@ class TrafficRejectionsTest {
     }
 
     @Test
-    void aMatchInABlueGreenReleaseWithoutARoute() {
+    void rejectsAMatchInABlueGreenReleaseWithoutARoute() {
         assertThat(shop.rejection(Shop.blueGreen("header X-Canary: yes"))).contains("'match' needs a route");
     }
 
     @Test
-    void aWaitingTimeThatIsNotADuration() {
+    void rejectsAnInvalidFollowedWithinLabel() {
         shop.route("cart", Shop.rule("/", "cart"));
         shop.edit(Kind.HTTP_ROUTE, "cart", route -> route.withObject("/metadata/labels")
                 .put(FollowedWithin.LABEL, "slow"));

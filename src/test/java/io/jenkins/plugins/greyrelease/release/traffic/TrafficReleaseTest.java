@@ -56,7 +56,7 @@ class TrafficReleaseTest {
     }
 
     @Test
-    void requestsFollowThePodsAndNoneIsLost() {
+    void weightsFollowThePodCountsWithoutLostRequests() {
         GenericKubernetesResource before = gateway.route(PLAIN);
         Release release = rig.start(spec(weights()));
         assertThat(rig.end(release).outcome()).as(rig::tail).isEqualTo(Outcome.RELEASED);
@@ -65,7 +65,7 @@ class TrafficReleaseTest {
     }
 
     @Test
-    void eachBatchHasTheWeightThatWasAskedFor() {
+    void eachBatchHasTheRequestedWeight() {
         gateway.route(PLAIN);
         Release release = rig.start(spec(weights(5, 200, 1000)));
         rig.until(() -> rig.checks.size() == 1);
@@ -96,12 +96,12 @@ class TrafficReleaseTest {
     }
 
     @Test
-    void noPodGoesWhileAGatewayHasNotReadWhereRequestsGo() {
+    void noPodIsRemovedUntilTheGatewayHasObservedTheRoute() {
         GenericKubernetesResource before = gateway.route(PLAIN);
         Release release = rig.start(spec(weights()));
         rig.until(() -> rig.checks.size() == 1);
-        gateway.away(true);
-        rig.untilSaid("PAUSED");
+        gateway.setControllerDown(true);
+        rig.untilLogged("PAUSED");
         assertThat(rig.tail()).contains("gateway/web has not read HTTPRoute/cart since the release changed it");
         assertThat(rig.servers
                         .get("gd9-a")
@@ -109,7 +109,7 @@ class TrafficReleaseTest {
                         .getSpec()
                         .getReplicas())
                 .isEqualTo(9);
-        gateway.away(false);
+        gateway.setControllerDown(false);
         assertThat(rig.end(release).outcome()).as(rig::tail).isEqualTo(Outcome.RELEASED);
         endsClean(before, "cart:v2");
     }
@@ -143,9 +143,9 @@ class TrafficReleaseTest {
     }
 
     @Test
-    void aGatewayWithoutRegularExpressionsGetsItsRouteBack() {
+    void aGatewayWithoutRegexSupportCausesARollback() {
         GenericKubernetesResource before = gateway.route(PLAIN);
-        gateway.plain = true;
+        gateway.rejectsRegex = true;
         Release release = rig.start(spec(TrafficPolicy.of(true, List.of(0, 0, 1000), List.of("cookie canary: 1"))));
         ReleaseResult result = rig.end(release);
         assertThat(result.outcome()).as(rig::tail).isEqualTo(Outcome.ROLLED_BACK);
@@ -157,7 +157,7 @@ class TrafficReleaseTest {
     }
 
     @Test
-    void anAutoscaledAppKeepsItsWeightsWhileTheCanaryIsExtra() {
+    void requestedWeightsApplyInSurgeMode() {
         GenericKubernetesResource before = gateway.route(PLAIN);
         Release release = rig.start(rig.specs("cart", Rig.pods(2), Rig.rest())
                 .capacity(Capacity.SURGE)
@@ -170,22 +170,22 @@ class TrafficReleaseTest {
     }
 
     @Test
-    void aNewVersionWhosePodsFailGetsNoRequestsWhileSomebodyDecides() {
+    void aFailingNewVersionGetsNoRequestsWhileTheReleaseIsPaused() {
         gateway.route(PLAIN);
         Release release = rig.start(rig.specs("cart", Rig.pods(3), Rig.rest())
                 .onFailure(OnFailure.PAUSE)
                 .traffic(weights())
                 .build());
-        rig.untilSaid("CHECK_PASSED");
+        rig.untilLogged("CHECK_PASSED");
         rig.breakImage("gd9-a", "cart:v2");
-        rig.untilSaid("PAUSED");
+        rig.untilLogged("PAUSED");
         rig.until(() -> weight("cart-canary") == 0);
         release.command(Command.ROLL_BACK_NOW, "ops");
         assertThat(rig.end(release).outcome()).isEqualTo(Outcome.ROLLED_BACK);
     }
 
     @Test
-    void whatOthersChangeInTheRouteMeanwhileStays() {
+    void concurrentRouteEditsAreKept() {
         gateway.route(PLAIN);
         Release release = rig.start(spec(weights()));
         rig.until(() -> rig.checks.size() == 1);
@@ -224,7 +224,7 @@ class TrafficReleaseTest {
     }
 
     @Test
-    void aRouteThatGitOpsPutsBackOrSomebodyDeletesHoldsNothingUp() {
+    void aRevertedOrDeletedRouteDoesNotBlockTheRelease() {
         GenericKubernetesResource before = gateway.route(PLAIN);
         Release release = rig.start(spec(weights()));
         rig.until(() -> rig.checks.size() == 1);
@@ -240,7 +240,7 @@ class TrafficReleaseTest {
     }
 
     @Test
-    void aQueryParameterIsRefusedWhereUsersWouldWin() {
+    void aQueryMatchIsRejectedIfTheUsersRuleWouldOutrankIt() {
         gateway.route(PLAIN);
         ReleaseResult result = rig.end(rig.start(spec(new TrafficPolicy(
                 true,
@@ -258,7 +258,7 @@ class TrafficReleaseTest {
     }
 
     @Test
-    void anAppWithoutARouteIsRefusedWithWhatToDo() {
+    void anAppWithoutARouteIsRejected() {
         ReleaseResult result = rig.end(rig.start(spec(weights())));
         assertThat(result.outcome()).isEqualTo(Outcome.REFUSED);
         assertThat(result.reason())
@@ -267,7 +267,7 @@ class TrafficReleaseTest {
     }
 
     @Test
-    void aCheckMayAskForMoreRequestsWhileItRuns() {
+    void aRunningCheckCanRaiseTheTrafficShare() {
         GenericKubernetesResource before = gateway.route(PLAIN);
         List<CompletableFuture<Verdict>> verdicts = new ArrayList<>();
         rig.judge = batch -> {
@@ -276,9 +276,9 @@ class TrafficReleaseTest {
         };
         Release release = rig.start(spec(weights(5, 200, 1000)));
         rig.until(() -> verdicts.size() == 1);
-        CompletableFuture<String> asked = release.shift(new TrafficShift("gd9-a", 1, 100, false));
-        rig.until(asked::isDone);
-        assertThat(asked.join()).isEqualTo("the new version gets 10.0 % of the requests");
+        CompletableFuture<String> shift = release.shift(new TrafficShift("gd9-a", 1, 100, false));
+        rig.until(shift::isDone);
+        assertThat(shift.join()).isEqualTo("the new version gets 10.0 % of the requests");
         assertThat(weight("cart-canary")).isEqualTo(100);
         verdicts.get(0).complete(new Verdict.Passed());
         rig.until(() -> verdicts.size() == 2);
@@ -301,7 +301,7 @@ class TrafficReleaseTest {
     }
 
     @Test
-    void blueGreenSwitchesTheRoutesWhenTheCheckHasPassedAndKeepsTheOldPodsForAWhile() {
+    void blueGreenSwitchesAfterTheCheckAndKeepsOldPodsDuringTheSoak() {
         GenericKubernetesResource before = gateway.route(PLAIN);
         rig.judge = batch -> {
             assertThat(weight("cart-canary")).isZero();
@@ -309,7 +309,7 @@ class TrafficReleaseTest {
             return CompletableFuture.completedFuture(new Verdict.Passed());
         };
         Release release = rig.start(blueGreen());
-        rig.untilSaid("send 100 % of the requests");
+        rig.untilLogged("send 100 % of the requests");
         rig.time.advance(Duration.ofMinutes(9));
         assertThat(rig.pods("gd9-a", "cart:v1")).isEqualTo(10);
         assertThat(rig.end(release).outcome()).as(rig::tail).isEqualTo(Outcome.RELEASED);
@@ -321,12 +321,12 @@ class TrafficReleaseTest {
     void aBlueGreenReleaseWithoutARouteSwitchesTheServiceAndBackInOneWrite() {
         Map<String, String> selector = selector();
         Release release = rig.start(blueGreen());
-        rig.untilSaid("send all requests of service/cart to the new version");
+        rig.untilLogged("send all requests of service/cart to the new version");
         rig.time.advance(Duration.ofMinutes(1));
         assertThat(selector()).hasSize(2);
         int written = rig.log.size();
         release.command(Command.ROLL_BACK_NOW, "ops");
-        rig.untilSaid("send all requests of service/cart to the old version");
+        rig.untilLogged("send all requests of service/cart to the old version");
         assertThat(rig.log.subList(written, rig.log.size()))
                 .filteredOn(line -> line.contains(" WROTE "))
                 .hasSizeLessThanOrEqualTo(2);

@@ -25,7 +25,7 @@ class UserShareTest {
 
     @ParameterizedTest
     @EnumSource(names = {"DECIMAL", "HEXADECIMAL"})
-    void whoOnceMetTheNewVersionStaysOnItAsTheShareGrows(UserIds ids) {
+    void usersStayOnTheNewVersionAsTheShareGrows(UserIds ids) {
         List<Pattern> shares = IntStream.rangeClosed(1, 100)
                 .mapToObj(percent -> header(new UserShare("header", "X-User-Id", ids, percent)))
                 .toList();
@@ -33,14 +33,14 @@ class UserShareTest {
         SplittableRandom random = new SplittableRandom(SEED);
         for (int user = 0; user < USERS; user++) {
             String id = id(user, ids, random);
-            boolean was = false;
+            boolean wasChosen = false;
             for (int i = 0; i < 100; i++) {
-                boolean is = shares.get(i).matcher(id).matches();
-                assertThat(was && !is)
+                boolean isChosen = shares.get(i).matcher(id).matches();
+                assertThat(wasChosen && !isChosen)
                         .as("%s at %d %%, seed %d", id, i + 1, SEED)
                         .isFalse();
-                was = is;
-                chosen[i] += is ? 1 : 0;
+                wasChosen = isChosen;
+                chosen[i] += isChosen ? 1 : 0;
             }
         }
         for (int i = 0; i < 100; i++) {

@@ -24,7 +24,7 @@ class VersionServicesTest {
      * version.
      */
     @Test
-    void keepsSessionsAndProtocolsAndTakesNoAddress() {
+    void copiesSessionAffinityAndProtocolsButNotAddresses() {
         var spec = VersionServices.of(OWN, "cart-stable-x7f2", "x7f2", Track.STABLE, "5d8f", List.of())
                 .getSpec();
         assertThat(spec.getSessionAffinity()).isEqualTo("ClientIP");

@@ -18,7 +18,7 @@ class RollbackTargetChoiceTest {
     private static final String D1 = "@sha256:" + "1".repeat(64);
 
     /** @param tags the image tags of the revisions, starting with the current one */
-    private static RevisionHistory past(String cluster, String... tags) {
+    private static RevisionHistory history(String cluster, String... tags) {
         List<Revision> all = new ArrayList<>();
         for (int i = 0; i < tags.length; i++) {
             all.add(revision(tags.length - i, template("reg.example/shop/cart:" + tags[i])));
@@ -66,7 +66,7 @@ class RollbackTargetChoiceTest {
         return tag(choose("", Map.of(), fleet));
     }
 
-    private static String refusal(String to, RevisionHistory... fleet) {
+    private static String rejection(String to, RevisionHistory... fleet) {
         Choice choice = choose(to, Map.of(), fleet);
         assertThat(choice).isInstanceOf(Choice.Refused.class);
         return ((Choice.Refused) choice).problem();
@@ -84,34 +84,37 @@ class RollbackTargetChoiceTest {
     }
 
     @Test
-    void theOrderOfLinesCountsAndNotTheirTimes() {
+    void releasesAreOrderedByRecordLinesAndNotByTimestamps() {
         String failed = line("2026-03-02T12:00:00Z", "r3", "3", "2", false);
         String earlierClock = ended("2026-03-01T00:00:00Z", "r4");
         assertThat(tag(choose(
-                        "", Map.of("a", failed + earlierClock, "b", failed), past("a", "2", "1"), past("b", "2", "1"))))
+                        "",
+                        Map.of("a", failed + earlierClock, "b", failed),
+                        history("a", "2", "1"),
+                        history("b", "2", "1"))))
                 .isEqualTo("1");
 
         String laterClock = ended("2030-01-01T00:00:00Z", "r2");
         assertThat(tag(choose(
                         "",
                         Map.of("a", laterClock + failed, "b", laterClock),
-                        past("a", "2", "1"),
-                        past("b", "2", "1"))))
+                        history("a", "2", "1"),
+                        history("b", "2", "1"))))
                 .isEqualTo("2");
     }
 
     @Test
-    void aVersionThatWasRestoredOnPurposeCountsAgainWhateverTheClocksSay() {
+    void anExplicitlyRestoredVersionIsEligibleAgainDespiteClockSkew() {
         String record = line("2026-03-02T12:00:00Z", "r5", "3", "2", true)
                 + line("2026-03-02T09:00:00Z", "r6", "2", "3", true)
                 + ended("2026-03-02T06:00:00Z", "r7");
 
-        assertThat(tag(choose("", Map.of("a", record), past("a", "4", "3", "2"))))
+        assertThat(tag(choose("", Map.of("a", record), history("a", "4", "3", "2"))))
                 .isEqualTo("3");
     }
 
     @Test
-    void aRolledBackVersionCountsAgainOnlyIfKubectlAppliedItAfterTheRollback() {
+    void aRolledBackVersionIsEligibleOnlyIfReappliedAfterTheRollback() {
         Map<String, String> record = Map.of("a", line("2026-03-02T12:00:00Z", "r3", "3", "2", true));
         Revision now = revision(9, template("reg.example/shop/cart:4"));
         Revision restored = revision(5, template("reg.example/shop/cart:2"));
@@ -126,125 +129,128 @@ class RollbackTargetChoiceTest {
     }
 
     @Test
-    void releasesWithoutACommonClusterNeverTakeAClusterBackTwice() {
+    void releasesWithoutACommonClusterNeverRollAClusterBackTwice() {
         Map<String, String> records = Map.of(
                 "a", ended("2026-03-02T13:00:00Z", "r3"), "b", line("2026-03-02T12:00:00Z", "r4", "3", "2", false));
 
-        assertThat(tag(choose("", records, past("a", "4", "2", "1"), past("b", "2", "1"))))
+        assertThat(tag(choose("", records, history("a", "4", "2", "1"), history("b", "2", "1"))))
                 .isEqualTo("2");
-        assertThat(choose("", records, past("a", "2", "1"), past("b", "2", "1")))
+        assertThat(choose("", records, history("a", "2", "1"), history("b", "2", "1")))
                 .isInstanceOfSatisfying(Choice.Refused.class, refused -> assertThat(refused.problem())
                         .contains("release r4 rolled back by itself", "to: 'reg.example/shop/cart:1'"));
     }
 
     @Test
-    void itIsWhatRanBeforeInAllClusters() {
-        assertThat(before(past("a", "3", "2", "1"), past("b", "3", "2"))).isEqualTo("2");
+    void theTargetIsThePreviousVersionOfAllClusters() {
+        assertThat(before(history("a", "3", "2", "1"), history("b", "3", "2"))).isEqualTo("2");
     }
 
     @Test
-    void aClusterThatRemembersNothingDoesNotChangeWhichVersionItIs() {
-        assertThat(before(past("new", "3"), past("a", "3", "2", "1"))).isEqualTo("2");
+    void aClusterWithoutHistoryDoesNotAffectTheTarget() {
+        assertThat(before(history("new", "3"), history("a", "3", "2", "1"))).isEqualTo("2");
     }
 
     @Test
-    void aMixedFleetMeetsAtTheVersionThatSomeHaveAndTheOthersHadJustBefore() {
-        assertThat(before(past("a", "1.2", "1.1", "1.0"), past("b", "1.1", "1.0"), past("c", "1.2", "1.1", "1.0")))
+    void aMixedFleetTargetsTheVersionThatIsCurrentOrPreviousEverywhere() {
+        assertThat(before(
+                        history("a", "1.2", "1.1", "1.0"),
+                        history("b", "1.1", "1.0"),
+                        history("c", "1.2", "1.1", "1.0")))
                 .isEqualTo("1.1");
     }
 
     @Test
-    void clustersThatChangedPlacesAreRefusedWithBothVersions() {
-        assertThat(refusal("", past("a", "2", "1"), past("b", "1", "2")))
+    void clustersWithSwappedVersionsAreRejectedListingBoth() {
+        assertThat(rejection("", history("a", "2", "1"), history("b", "1", "2")))
                 .contains("a: runs reg.example/shop/cart:2, before it reg.example/shop/cart:1")
                 .contains("b: runs reg.example/shop/cart:1, before it reg.example/shop/cart:2")
                 .contains("to: 'reg.example/shop/cart:1' or to: 'reg.example/shop/cart:2'");
     }
 
     @Test
-    void aVersionThatOnlySomeClustersHadInBetweenIsRefusedWithBothReadings() {
-        assertThat(refusal("", past("a", "3", "2", "1"), past("b", "3", "1")))
+    void differentPreviousVersionsAreRejectedListingBoth() {
+        assertThat(rejection("", history("a", "3", "2", "1"), history("b", "3", "1")))
                 .contains("to: 'reg.example/shop/cart:1' or to: 'reg.example/shop/cart:2'");
     }
 
     @Test
-    void whatWasTakenBackIsPassedOverUntilItIsBroughtAgain() {
+    void aRolledBackVersionIsSkippedUntilItIsReleasedAgain() {
         String record = line("2026-03-02T12:00:00Z", "r3", "3", "2", true);
-        RevisionHistory past = past("a", "2", "3", "1");
-        assertThat(tag(choose("", Map.of("a", record), past))).isEqualTo("1");
-        Revision again = new Revision(2, past.before().get(0).template(), "r4");
+        RevisionHistory history = history("a", "2", "3", "1");
+        assertThat(tag(choose("", Map.of("a", record), history))).isEqualTo("1");
+        Revision again = new Revision(2, history.before().get(0).template(), "r4");
         RevisionHistory later = new RevisionHistory(
-                "a", past.now(), List.of(again, past.before().get(1)));
+                "a", history.now(), List.of(again, history.before().get(1)));
         assertThat(tag(choose("", Map.of("a", record + ended("2026-03-02T08:00:00Z", "r4")), later)))
                 .isEqualTo("3");
     }
 
     @Test
-    void afterAReleaseThatWentBackByItselfThereIsNothingToDo() {
+    void thereIsNothingToDoAfterAnAutomaticRollback() {
         String record = line("2026-03-02T12:00:00Z", "r3", "3", "2", false);
-        Choice choice = choose("", Map.of("a", record), past("a", "2", "1"));
+        Choice choice = choose("", Map.of("a", record), history("a", "2", "1"));
         assertThat(tag(choice)).isEqualTo("2");
         assertThat(((Choice.Go) choice).nothing())
                 .startsWith("nothing to roll back: release r3")
                 .endsWith("to: 'reg.example/shop/cart:1' (grey run: --earlier IMAGE)");
         String newer =
                 record + "{\"at\":\"2026-03-03T12:00:00Z\",\"release\":\"r4\",\"kind\":\"ENDED\",\"text\":\"\"}\n";
-        assertThat(tag(choose("", Map.of("a", newer), past("a", "2", "1")))).isEqualTo("1");
+        assertThat(tag(choose("", Map.of("a", newer), history("a", "2", "1")))).isEqualTo("1");
     }
 
     @Test
-    void theRecordOfAnEarlierVersionTellsItInWords() {
+    void aRollbackIsRecognisedInAnOlderFreeTextRecord() {
         String record = """
             {"at":"2026-03-02T11:00:00Z","release":"r3","kind":"CLUSTER_STARTED","text":"its turn: 3 pods, image reg.example/shop/cart:3, plan 32ff617559f26b36"}
             {"at":"2026-03-02T12:00:00Z","release":"r3","kind":"ENDED","text":"release r3: ROLLED_BACK: check of batch 1 in a failed"}
             """;
-        assertThat(tag(choose("", Map.of("a", record), past("a", "2", "3", "1"))))
+        assertThat(tag(choose("", Map.of("a", record), history("a", "2", "3", "1"))))
                 .isEqualTo("2");
     }
 
     @Test
-    void aRevisionThatDiffersByAnnotationsAloneIsNoVersion() {
-        RevisionHistory past = past("a", "2", "2", "1");
-        PodTemplateSpec restarted = new PodTemplateSpecBuilder(past.now().template())
+    void aRevisionThatDiffersOnlyInAnnotationsIsSkipped() {
+        RevisionHistory history = history("a", "2", "2", "1");
+        PodTemplateSpec restarted = new PodTemplateSpecBuilder(history.now().template())
                 .editMetadata()
                 .addToAnnotations("kubectl.kubernetes.io/restartedAt", "2026-03-02T10:00:00Z")
                 .endMetadata()
                 .build();
-        assertThat(before(new RevisionHistory("a", revision(3, restarted), past.before())))
+        assertThat(before(new RevisionHistory("a", revision(3, restarted), history.before())))
                 .isEqualTo("1");
     }
 
     @Test
-    void whereAReleaseChangedOnlySettingsTheSettingsGoBack() {
-        RevisionHistory past = past("a", "2", "2", "1");
-        PodTemplateSpec slower = new PodTemplateSpecBuilder(past.now().template())
+    void aSettingsOnlyReleaseRollsBackToThePreviousSettings() {
+        RevisionHistory history = history("a", "2", "2", "1");
+        PodTemplateSpec slower = new PodTemplateSpecBuilder(history.now().template())
                 .editSpec()
                 .withTerminationGracePeriodSeconds(90L)
                 .endSpec()
                 .build();
-        RevisionHistory changed = new RevisionHistory("a", revision(3, slower), past.before());
+        RevisionHistory changed = new RevisionHistory("a", revision(3, slower), history.before());
         Choice.Go go = (Choice.Go) choose("", Map.of(), changed);
-        assertThat(changed.template(go.version())).contains(past.now().template());
+        assertThat(changed.template(go.version())).contains(history.now().template());
     }
 
     @Test
-    void aNumberMeansTheImageThatOneClusterTells() {
-        assertThat(tag(choose("2", Map.of(), past("a", "c", "b", "a"), past("b", "c"))))
+    void aRevisionNumberResolvesToAnImageUnlessClustersDisagree() {
+        assertThat(tag(choose("2", Map.of(), history("a", "c", "b", "a"), history("b", "c"))))
                 .isEqualTo("b");
-        assertThat(refusal("2", past("a", "1.2", "1.1", "1.1-rc", "1.0"), past("b", "1.2", "1.1", "1.0")))
+        assertThat(rejection("2", history("a", "1.2", "1.1", "1.1-rc", "1.0"), history("b", "1.2", "1.1", "1.0")))
                 .contains("a: revision 2 is reg.example/shop/cart:1.1-rc")
                 .contains("b: revision 2 is reg.example/shop/cart:1.1");
     }
 
     @Test
-    void aNumberThatIsAlsoATagOfAnotherRevisionIsRefused() {
-        assertThat(refusal("2", past("a", "4", "3", "2")))
+    void aNumberThatIsAlsoATagOfAnotherRevisionIsRejected() {
+        assertThat(rejection("2", history("a", "4", "3", "2")))
                 .contains("revision 2 is reg.example/shop/cart:3")
                 .contains("'2' is the name of reg.example/shop/cart:2");
     }
 
     @Test
-    void anImageIsTheSameFromAnyRegistryAndWithItsDigest() {
+    void imagesMatchAcrossRegistriesWithOrWithoutADigest() {
         RevisionHistory a = new RevisionHistory(
                 "a",
                 revision(2, template("one.example/shop/cart:2")),
@@ -258,7 +264,7 @@ class RollbackTargetChoiceTest {
     }
 
     @Test
-    void aSidecarThatAClusterHasOfItsOwnIsNoOtherVersion() {
+    void aClusterSpecificSidecarDoesNotChangeTheVersion() {
         RevisionHistory a = new RevisionHistory(
                 "a",
                 revision(2, template("cart:2", "agent-a:1")),

@@ -26,48 +26,48 @@ class ApiServerTest {
     private final ApiServer server = given.server;
 
     @Test
-    void aCreatedObjectGetsWhatTheServerDecides() {
-        Deployment made = server.create(WHO, Kind.DEPLOYMENT, deployment("cart"));
+    void aCreatedObjectGetsServerAssignedMetadata() {
+        Deployment created = server.create(WHO, Kind.DEPLOYMENT, deployment("cart"));
 
-        assertThat(made.getMetadata().getUid()).hasSize(36);
-        assertThat(made.getMetadata().getResourceVersion()).isEqualTo("1001");
-        assertThat(made.getMetadata().getGeneration()).isEqualTo(1);
-        assertThat(made.getMetadata().getCreationTimestamp()).isEqualTo("2026-01-05T08:00:00Z");
-        assertThat(server.get(Kind.DEPLOYMENT, NS, "cart")).isEqualTo(made);
+        assertThat(created.getMetadata().getUid()).hasSize(36);
+        assertThat(created.getMetadata().getResourceVersion()).isEqualTo("1001");
+        assertThat(created.getMetadata().getGeneration()).isEqualTo(1);
+        assertThat(created.getMetadata().getCreationTimestamp()).isEqualTo("2026-01-05T08:00:00Z");
+        assertThat(server.get(Kind.DEPLOYMENT, NS, "cart")).isEqualTo(created);
     }
 
     @Test
-    void aNameIsTakenOnlyOnce() {
+    void aDuplicateNameIsRejected() {
         server.create(WHO, Kind.DEPLOYMENT, deployment("cart"));
 
-        KubeException refusal = refusal(() -> server.create(WHO, Kind.DEPLOYMENT, deployment("cart")));
+        KubeException failure = refusal(() -> server.create(WHO, Kind.DEPLOYMENT, deployment("cart")));
 
-        assertThat(refusal.reason()).isEqualTo(Reason.ALREADY_EXISTS);
-        assertThat(refusal)
+        assertThat(failure.reason()).isEqualTo(Reason.ALREADY_EXISTS);
+        assertThat(failure)
                 .hasMessage("cluster gd9-a: create deployment/cart in shop: 409 deployments.apps \"cart\" already"
                         + " exists");
     }
 
     @Test
-    void whatIsNotThereIsNotFound() {
-        KubeException refusal = refusal(() -> server.get(Kind.DEPLOYMENT, NS, "cart"));
+    void aMissingObjectIsNotFound() {
+        KubeException failure = refusal(() -> server.get(Kind.DEPLOYMENT, NS, "cart"));
 
-        assertThat(refusal.reason()).isEqualTo(Reason.NOT_FOUND);
-        assertThat(refusal.status()).isEqualTo(404);
+        assertThat(failure.reason()).isEqualTo(Reason.NOT_FOUND);
+        assertThat(failure.status()).isEqualTo(404);
     }
 
     @Test
-    void anUpdateOfAnOldStateIsAConflict() {
+    void anUpdateWithAStaleResourceVersionIsAConflict() {
         Deployment old = server.create(WHO, Kind.DEPLOYMENT, deployment("cart"));
         server.scale(WHO, Kind.DEPLOYMENT, NS, "cart", 5);
 
-        KubeException refusal = refusal(() -> server.update(WHO, Kind.DEPLOYMENT, paused(old)));
+        KubeException failure = refusal(() -> server.update(WHO, Kind.DEPLOYMENT, paused(old)));
 
-        assertThat(refusal.reason()).isEqualTo(Reason.CONFLICT);
+        assertThat(failure.reason()).isEqualTo(Reason.CONFLICT);
     }
 
     @Test
-    void anUpdateOfAnEarlierObjectOfThatNameIsAConflict() {
+    void anUpdateWithAnotherUidIsAConflict() {
         Deployment old = server.create(WHO, Kind.DEPLOYMENT, deployment("cart"));
         Deployment other = new DeploymentBuilder(old)
                 .editMetadata()
@@ -118,19 +118,23 @@ class ApiServerTest {
 
     @Test
     void aWriteThatChangesNothingIsNotAnEvent() {
-        Deployment made = server.create(WHO, Kind.DEPLOYMENT, deployment("cart"));
+        Deployment created = server.create(WHO, Kind.DEPLOYMENT, deployment("cart"));
 
         Deployment same = server.update("someone", Kind.DEPLOYMENT, deployment("cart"));
 
-        assertThat(same).isEqualTo(made);
+        assertThat(same).isEqualTo(created);
         assertThat(server.listing(Kind.DEPLOYMENT, NS, null).resourceVersion()).isEqualTo("1001");
     }
 
     @Test
-    void anUpdateNeverTouchesTheStatusAndAStatusUpdateNothingElse() {
-        Deployment made = server.create(WHO, Kind.DEPLOYMENT, deployment("cart"));
-        Deployment both =
-                paused(made).edit().withNewStatus().withReplicas(3).endStatus().build();
+    void updateIgnoresStatusAndStatusUpdateIgnoresSpec() {
+        Deployment created = server.create(WHO, Kind.DEPLOYMENT, deployment("cart"));
+        Deployment both = paused(created)
+                .edit()
+                .withNewStatus()
+                .withReplicas(3)
+                .endStatus()
+                .build();
 
         Deployment afterUpdate = server.update(WHO, Kind.DEPLOYMENT, both);
         assertThat(afterUpdate.getStatus()).isNull();
@@ -197,7 +201,7 @@ class ApiServerTest {
     }
 
     @Test
-    void aDryRunChecksAndFillsButStoresNothing() {
+    void aDryRunAppliesDefaultsButStoresNothing() {
         Deployment tried = server.create(WHO, Kind.DEPLOYMENT, deployment("cart"), WriteOptions.DRY_RUN);
 
         assertThat(tried.getSpec().getProgressDeadlineSeconds()).isEqualTo(600);
@@ -221,8 +225,8 @@ class ApiServerTest {
         List<String> seen = new ArrayList<>();
         server.observe(change -> seen.add(change.who() + " " + change.verb() + " " + change.type()));
 
-        Deployment made = server.create("a", Kind.DEPLOYMENT, deployment("cart"));
-        server.update("b", Kind.DEPLOYMENT, paused(made));
+        Deployment created = server.create("a", Kind.DEPLOYMENT, deployment("cart"));
+        server.update("b", Kind.DEPLOYMENT, paused(created));
         server.delete("c", Kind.DEPLOYMENT, NS, "cart", io.jenkins.plugins.greyrelease.kube.DeleteOptions.BACKGROUND);
 
         assertThat(seen).containsExactly("a create ADDED", "b update MODIFIED", "c delete DELETED");

@@ -25,21 +25,21 @@ import net.jqwik.api.Property;
 class ConsistencyPropertiesTest {
 
     @Property(tries = 60)
-    void aListAndTheEventsAfterItAreTheNextList(@ForAll long seed) {
+    void aListPlusLaterEventsEqualsTheNextList(@ForAll long seed) {
         Run run = new Run(seed);
         run.writes(30);
-        Listing<Deployment> begin = run.server.listing(Kind.DEPLOYMENT, NS, null);
+        Listing<Deployment> initial = run.server.listing(Kind.DEPLOYMENT, NS, null);
         run.writes(30);
         Map<String, Deployment> view = new TreeMap<>();
-        begin.items().forEach(d -> view.put(d.getMetadata().getName(), d));
-        run.server.watch(Kind.DEPLOYMENT, NS, Selector.EVERYTHING, begin.resourceVersion(), new Applying(view));
+        initial.items().forEach(d -> view.put(d.getMetadata().getName(), d));
+        run.server.watch(Kind.DEPLOYMENT, NS, Selector.EVERYTHING, initial.resourceVersion(), new Applying(view));
         run.writes(30);
 
         assertThat(List.copyOf(view.values())).isEqualTo(run.server.list(Kind.DEPLOYMENT, NS, null));
     }
 
     @Property(tries = 60)
-    void everyCacheEndsAsTheServer(@ForAll long seed) {
+    void cachesConvergeToTheServerState(@ForAll long seed) {
         Run run = new Run(seed);
         Informer<Deployment> cache = run.server.informer(Kind.DEPLOYMENT);
         run.server.caches().lag(() -> Duration.ofMillis(run.random.nextInt(5000)));
@@ -60,7 +60,7 @@ class ConsistencyPropertiesTest {
     }
 
     @Property(tries = 40)
-    void versionsOnlyGrowAndNothingWithoutOwnersStays(@ForAll long seed) {
+    void versionsIncreaseAndDependentsOfDeletedOwnersAreCollected(@ForAll long seed) {
         Run run = new Run(seed);
         List<Long> versions = new ArrayList<>();
         run.server.observe(change -> versions.add(change.version()));
@@ -124,8 +124,8 @@ class ConsistencyPropertiesTest {
         @Override
         public void event(Type type, Deployment object) {
             String name = object.getMetadata().getName();
-            boolean there = type == Type.DELETED ? view.remove(name) != null : view.put(name, object) != null;
-            assertThat(there).as("%s %s", type, name).isEqualTo(type != Type.ADDED);
+            boolean existed = type == Type.DELETED ? view.remove(name) != null : view.put(name, object) != null;
+            assertThat(existed).as("%s %s", type, name).isEqualTo(type != Type.ADDED);
         }
 
         @Override

@@ -25,7 +25,7 @@ class DeletionsTest {
     private final ApiServer server = given.server;
 
     @Test
-    void whatIsGoneIsNotFound() {
+    void deletingAMissingObjectIsNotFound() {
         assertThat(refusal(() -> delete("cart", DeleteOptions.BACKGROUND)).reason())
                 .isEqualTo(Reason.NOT_FOUND);
     }
@@ -34,20 +34,21 @@ class DeletionsTest {
     void anotherUidIsAConflict() {
         server.create(WHO, Kind.DEPLOYMENT, deployment("cart"));
 
-        KubeException refusal = refusal(() -> delete("cart", DeleteOptions.of(Propagation.BACKGROUND, "other")));
+        KubeException failure = refusal(() -> delete("cart", DeleteOptions.of(Propagation.BACKGROUND, "other")));
 
-        assertThat(refusal.reason()).isEqualTo(Reason.CONFLICT);
-        assertThat(refusal).hasMessageContaining("UID in precondition: other");
+        assertThat(failure.reason()).isEqualTo(Reason.CONFLICT);
+        assertThat(failure).hasMessageContaining("UID in precondition: other");
     }
 
     @Test
-    void anotherStateIsAConflict() {
-        Deployment made = server.create(WHO, Kind.DEPLOYMENT, deployment("cart"));
+    void aStaleResourceVersionIsAConflict() {
+        Deployment created = server.create(WHO, Kind.DEPLOYMENT, deployment("cart"));
         server.scale(WHO, Kind.DEPLOYMENT, NS, "cart", 5);
 
         assertThat(refusal(() -> delete(
                                 "cart",
-                                DeleteOptions.BACKGROUND.at(made.getMetadata().getResourceVersion())))
+                                DeleteOptions.BACKGROUND.at(
+                                        created.getMetadata().getResourceVersion())))
                         .reason())
                 .isEqualTo(Reason.CONFLICT);
         delete("cart", DeleteOptions.BACKGROUND.at("1002"));
@@ -55,7 +56,7 @@ class DeletionsTest {
     }
 
     @Test
-    void aRunningPodGetsItsGraceAndTheKubeletEndsIt() {
+    void aRunningPodTerminatesUntilTheKubeletDeletesIt() {
         server.create(WHO, Kind.POD, runningPod("a"));
         given.time.advance(Duration.ofSeconds(10));
 
@@ -79,7 +80,7 @@ class DeletionsTest {
     }
 
     @Test
-    void aPodThatRunsNowhereIsGoneAtOnce() {
+    void anUnscheduledPodIsDeletedImmediately() {
         server.create(WHO, Kind.POD, pod("a"));
         server.delete(WHO, Kind.POD, NS, "a", DeleteOptions.BACKGROUND);
 
@@ -87,7 +88,7 @@ class DeletionsTest {
     }
 
     @Test
-    void aFinalizerHoldsAnObjectUntilItIsTakenOff() {
+    void aFinalizerBlocksDeletionUntilItIsRemoved() {
         Deployment held = server.create(
                 WHO,
                 Kind.DEPLOYMENT,
@@ -112,7 +113,7 @@ class DeletionsTest {
     }
 
     @Test
-    void noFinalizerIsAddedToWhatIsBeingDeleted() {
+    void finalizersCannotBeAddedDuringDeletion() {
         server.create(WHO, Kind.DEPLOYMENT, deployment("cart"));
         server.collector().stall();
         delete("cart", new DeleteOptions(Propagation.ORPHAN, Optional.empty(), Optional.empty(), Optional.empty()));
@@ -130,7 +131,7 @@ class DeletionsTest {
     }
 
     @Test
-    void anEvictionAsksThePolicyAndThenDeletes() {
+    void anEvictionChecksThePolicyBeforeDeleting() {
         server.create(WHO, Kind.POD, runningPod("a"));
         server.evictions((api, pod) -> {
             throw new KubeException(api.cluster(), "evict", Reason.TOO_MANY_REQUESTS, 429, "budget");

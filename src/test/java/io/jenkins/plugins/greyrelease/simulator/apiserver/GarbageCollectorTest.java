@@ -31,26 +31,26 @@ class GarbageCollectorTest {
     }
 
     @Test
-    void backgroundTakesTheOwnerNowAndItsDependentsLater() {
+    void backgroundDeletesTheOwnerFirstAndDependentsLater() {
         delete(Propagation.BACKGROUND);
 
-        assertThat(ownerIsThere()).isFalse();
-        assertThat(dependentIsThere()).isTrue();
+        assertThat(ownerExists()).isFalse();
+        assertThat(dependentExists()).isTrue();
         settle();
-        assertThat(dependentIsThere()).isFalse();
+        assertThat(dependentExists()).isFalse();
     }
 
     @Test
-    void foregroundTakesTheDependentsFirst() {
+    void foregroundDeletesTheDependentsFirst() {
         server.collector().delay(() -> Duration.ofSeconds(1));
         delete(Propagation.FOREGROUND);
 
-        assertThat(ownerIsThere()).isTrue();
+        assertThat(ownerExists()).isTrue();
         given.time.advance(Duration.ofMillis(2500));
-        assertThat(dependentIsThere()).isFalse();
-        assertThat(ownerIsThere()).isTrue();
+        assertThat(dependentExists()).isFalse();
+        assertThat(ownerExists()).isTrue();
         settle();
-        assertThat(ownerIsThere()).isFalse();
+        assertThat(ownerExists()).isFalse();
     }
 
     @Test
@@ -68,38 +68,38 @@ class GarbageCollectorTest {
         delete(Propagation.FOREGROUND);
         settle();
 
-        assertThat(ownerIsThere()).isFalse();
-        assertThat(dependentIsThere()).isTrue();
+        assertThat(ownerExists()).isFalse();
+        assertThat(dependentExists()).isTrue();
     }
 
     @Test
     void orphanLeavesTheDependentsWithoutOwner() {
         delete(Propagation.ORPHAN);
 
-        assertThat(ownerIsThere()).isTrue();
+        assertThat(ownerExists()).isTrue();
         settle();
-        assertThat(ownerIsThere()).isFalse();
+        assertThat(ownerExists()).isFalse();
         assertThat(server.get(Kind.REPLICA_SET, NS, "cart-1").getMetadata().getOwnerReferences())
                 .isEmpty();
     }
 
     @Test
-    void aStalledCollectorLeavesAnOrphaningOwnerUntilItGoesOn() {
+    void orphanDeletionWaitsForAStalledCollectorToResume() {
         server.collector().stall();
         delete(Propagation.ORPHAN);
 
         given.time.advance(Duration.ofMinutes(5));
-        assertThat(ownerIsThere()).isTrue();
+        assertThat(ownerExists()).isTrue();
         assertThat(server.get(Kind.DEPLOYMENT, NS, "cart").getMetadata().getDeletionTimestamp())
                 .isNotNull();
         server.collector().resume();
         settle();
-        assertThat(ownerIsThere()).isFalse();
-        assertThat(dependentIsThere()).isTrue();
+        assertThat(ownerExists()).isFalse();
+        assertThat(dependentExists()).isTrue();
     }
 
     @Test
-    void anObjectWhoseOwnerNeverWasIsCollected() {
+    void anObjectCreatedWithAMissingOwnerIsCollected() {
         delete(Propagation.ORPHAN);
         settle();
         server.create(WHO, Kind.REPLICA_SET, ownedReplicaSet("cart-2", owner));
@@ -111,7 +111,7 @@ class GarbageCollectorTest {
     }
 
     @Test
-    void anObjectWithOneLivingOwnerLosesOnlyTheDeadOne() {
+    void anObjectWithARemainingOwnerLosesOnlyTheDanglingReference() {
         Deployment other = server.create(WHO, Kind.DEPLOYMENT, deployment("other"));
         ReplicaSet both = new ReplicaSetBuilder(server.get(Kind.REPLICA_SET, NS, "cart-1"))
                 .editMetadata()
@@ -134,7 +134,7 @@ class GarbageCollectorTest {
     }
 
     @Test
-    void aRefusedCollectorTriesAgain() {
+    void theCollectorRetriesARejectedWrite() {
         boolean[] refuse = {true};
         server.webhook((who, before, after) -> {
             if (refuse[0] && who.equals(GarbageCollector.WHO)) {
@@ -144,11 +144,11 @@ class GarbageCollectorTest {
         });
         delete(Propagation.ORPHAN);
         settle();
-        assertThat(ownerIsThere()).isTrue();
+        assertThat(ownerExists()).isTrue();
 
         refuse[0] = false;
         settle();
-        assertThat(ownerIsThere()).isFalse();
+        assertThat(ownerExists()).isFalse();
     }
 
     private void delete(Propagation propagation) {
@@ -164,11 +164,11 @@ class GarbageCollectorTest {
         given.time.advance(Duration.ofSeconds(5));
     }
 
-    private boolean ownerIsThere() {
+    private boolean ownerExists() {
         return refusal(() -> server.get(Kind.DEPLOYMENT, NS, "cart")) == null;
     }
 
-    private boolean dependentIsThere() {
+    private boolean dependentExists() {
         return refusal(() -> server.get(Kind.REPLICA_SET, NS, "cart-1")) == null;
     }
 }

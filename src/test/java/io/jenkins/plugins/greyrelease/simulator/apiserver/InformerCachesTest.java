@@ -36,7 +36,7 @@ class InformerCachesTest {
     }
 
     @Test
-    void kindsCanBeSeenAtDifferentAges() {
+    void kindsCanLagIndependently() {
         var replicaSets = server.informer(Kind.REPLICA_SET);
         server.caches().stall(Kind.DEPLOYMENT);
         Deployment owner = server.create(WHO, Kind.DEPLOYMENT, deployment("cart"));
@@ -51,7 +51,7 @@ class InformerCachesTest {
     }
 
     @Test
-    void aShorterLagNeverOvertakes() {
+    void aShorterLagDoesNotReorderChanges() {
         Iterator<Duration> lags = List.of(Duration.ofSeconds(5), Duration.ZERO).iterator();
         server.caches().lag(Kind.DEPLOYMENT, lags::next);
         List<Integer> seen = new ArrayList<>();
@@ -66,9 +66,9 @@ class InformerCachesTest {
     }
 
     @Test
-    void handlersHearWhatWasAndWhatIsAfterTheCacheHasIt() {
-        List<String> heard = new ArrayList<>();
-        deployments.onChange((before, after) -> heard.add(replicas(before) + "->" + replicas(after) + " cached "
+    void handlersReceiveOldAndNewObjectsAfterTheCacheIsUpdated() {
+        List<String> events = new ArrayList<>();
+        deployments.onChange((before, after) -> events.add(replicas(before) + "->" + replicas(after) + " cached "
                 + deployments.get(NS, "cart").map(InformerCachesTest::replicas).orElse("-")));
 
         server.create(WHO, Kind.DEPLOYMENT, deployment("cart"));
@@ -76,11 +76,11 @@ class InformerCachesTest {
         server.delete(WHO, Kind.DEPLOYMENT, NS, "cart", DeleteOptions.BACKGROUND);
         given.time.advance(Duration.ofSeconds(1));
 
-        assertThat(heard).containsExactly("-->3 cached 3", "3->9 cached 9", "9->- cached -");
+        assertThat(events).containsExactly("-->3 cached 3", "3->9 cached 9", "9->- cached -");
     }
 
     @Test
-    void aCacheMadeLaterBeginsWithWhatIsThere() {
+    void aNewCacheStartsWithTheExistingObjects() {
         server.create(WHO, Kind.POD, Given.pod("a"));
 
         assertThat(server.informer(Kind.POD).list(NS)).hasSize(1);

@@ -33,7 +33,7 @@ class JsonPatchesTest {
         {"a":{"x":[1]}} | {"op":"test","path":"/a","value":{"x":[1]}}         | {"a":{"x":[1]}}
         {"a":1}         | {"op":"test","path":"/b","value":null}              | {"a":1}
         """)
-    void changes(String document, String operation, String result) throws JsonProcessingException {
+    void appliesValidOperations(String document, String operation, String result) throws JsonProcessingException {
         assertThat(apply(document, operation)).isEqualTo(JSON.readTree(result));
     }
 
@@ -50,14 +50,14 @@ class JsonPatchesTest {
         {"op":"change","path":"/a","value":1}     | Unexpected kind: change
         {"op":"remove"}                           | remove operation failed to decode path: missing value
         """)
-    void refuses(String operation, String why) {
+    void rejectsInvalidOperations(String operation, String message) {
         assertThatThrownBy(() -> apply("{\"a\":1,\"l\":[1]}", operation))
                 .isInstanceOf(JsonPatches.Failed.class)
-                .hasMessage(why);
+                .hasMessage(message);
     }
 
     @Test
-    void theOperationsOfAPatchSeeEachOther() throws JsonProcessingException {
+    void operationsAreAppliedInSequence() throws JsonProcessingException {
         JsonNode patch = JSON.readTree("""
             [{"op":"test","path":"/a","value":1},
              {"op":"add","path":"/b","value":{}},

@@ -29,14 +29,14 @@ class PatchesTest {
     }
 
     @Test
-    void anEmptyPatchIsNoEvent() {
+    void anEmptyPatchCausesNoEvent() {
         assertThat(patch(Patch.Type.MERGE, "{}")).isEqualTo(before);
         assertThat(patch(Patch.Type.STRATEGIC, "{}")).isEqualTo(before);
         assertThat(server.listing(Kind.DEPLOYMENT, NS, null).resourceVersion()).isEqualTo("1001");
     }
 
     @Test
-    void aMergePatchChangesAndTakesAway() {
+    void aMergePatchSetsAndRemovesFields() {
         Deployment after = patch(
                 Patch.Type.MERGE,
                 "{\"metadata\":{\"labels\":{\"app\":null,\"team\":\"a\"}},\"spec\":{\"paused\":true}}");
@@ -77,7 +77,7 @@ class PatchesTest {
     }
 
     @Test
-    void aStrategicPatchDeletesByKeyAndReplacesWhole() {
+    void aStrategicPatchSupportsDeleteAndReplaceDirectives() {
         patch(
                 Patch.Type.STRATEGIC,
                 "{\"spec\":{\"template\":{\"spec\":{\"containers\":[{\"name\":\"sidecar\",\"image\":\"x:1\"}]}}}}");
@@ -91,7 +91,7 @@ class PatchesTest {
     }
 
     @Test
-    void finalizersMergeAsASetAndLeaveByName() {
+    void finalizersMergeAsASetAndAreDeletedByName() {
         patch(Patch.Type.STRATEGIC, "{\"metadata\":{\"finalizers\":[\"a.example/x\"]}}");
         patch(Patch.Type.STRATEGIC, "{\"metadata\":{\"finalizers\":[\"a.example/y\"]}}");
         Deployment after = patch(
@@ -108,49 +108,49 @@ class PatchesTest {
     }
 
     @Test
-    void aJsonPatchWhoseTestFailsSaysLookAgain() {
-        KubeException refusal = refusal(() -> patch(
+    void aFailedJsonPatchTestIsAConflict() {
+        KubeException failure = refusal(() -> patch(
                 Patch.Type.JSON,
                 "[{\"op\":\"test\",\"path\":\"/metadata/resourceVersion\",\"value\":\"1\"},"
                         + "{\"op\":\"replace\",\"path\":\"/spec/replicas\",\"value\":9}]"));
 
-        assertThat(refusal.reason()).isEqualTo(Reason.CONFLICT);
-        assertThat(refusal.status()).isEqualTo(422);
+        assertThat(failure.reason()).isEqualTo(Reason.CONFLICT);
+        assertThat(failure.status()).isEqualTo(422);
     }
 
     @Test
-    void aJsonPatchToNowhereIsInvalid() {
+    void aJsonPatchOfAMissingPathIsInvalid() {
         assertThat(refusal(() -> patch(Patch.Type.JSON, "[{\"op\":\"remove\",\"path\":\"/spec/nothing\"}]"))
                         .reason())
                 .isEqualTo(Reason.INVALID);
     }
 
     @Test
-    void aPatchOfTheObjectLeavesItsStatus() {
+    void aPatchDoesNotChangeTheStatus() {
         Deployment after = patch(Patch.Type.MERGE, "{\"status\":{\"replicas\":7},\"spec\":{\"paused\":true}}");
 
         assertThat(after.getStatus()).isNull();
     }
 
     @Test
-    void aPatchThatIsNoJsonOrNoObjectIsRefused() {
+    void aPatchThatIsNotAJsonObjectIsRejected() {
         assertThat(refusal(() -> patch(Patch.Type.MERGE, "{")).status()).isEqualTo(400);
         assertThat(refusal(() -> patch(Patch.Type.MERGE, "[]")).status()).isEqualTo(400);
     }
 
     @Test
-    void aValueOfTheWrongTypeIsInvalidInGosWords() {
-        KubeException refusal = refusal(() -> patch(Patch.Type.MERGE, "{\"spec\":{\"replicas\":\"many\"}}"));
+    void aValueOfTheWrongTypeIsRejectedWithGosMessage() {
+        KubeException failure = refusal(() -> patch(Patch.Type.MERGE, "{\"spec\":{\"replicas\":\"many\"}}"));
 
-        assertThat(refusal.status()).isEqualTo(422);
-        assertThat(refusal.answer())
+        assertThat(failure.status()).isEqualTo(422);
+        assertThat(failure.answer())
                 .startsWith(" \"\" is invalid: patch: Invalid value: \"{")
                 .endsWith("json: cannot unmarshal string into Go struct field DeploymentSpec.spec.replicas of type"
                         + " int32");
     }
 
     @Test
-    void aFileModeStaysAsItIs() {
+    void aFileModeIsStoredUnchanged() {
         Deployment after = patch(
                 Patch.Type.STRATEGIC,
                 "{\"spec\":{\"template\":{\"spec\":{\"volumes\":"
@@ -167,7 +167,7 @@ class PatchesTest {
     }
 
     @Test
-    void customResourcesTakeNoStrategicPatch() {
+    void customResourcesRejectStrategicPatches() {
         GenericKubernetesResource scaledObject = new GenericKubernetesResource();
         scaledObject.setApiVersion("keda.sh/v1alpha1");
         scaledObject.setKind("ScaledObject");

@@ -21,7 +21,7 @@ class PodAdmissionTest {
     private final ApiServer server = new Given().server;
 
     @Test
-    void aPodOfAMissingServiceAccountIsNeverMade() {
+    void aPodWithAMissingServiceAccountIsRejected() {
         assertThat(refusal(() -> pod("\"serviceAccountName\":\"cart\"", "")).answer())
                 .isEqualTo("pods \"a\" is forbidden: error looking up service account shop/cart:"
                         + " serviceaccount \"cart\" not found");
@@ -29,7 +29,7 @@ class PodAdmissionTest {
     }
 
     @Test
-    void theServiceAccountGivesItsPullSecrets() {
+    void aPodInheritsItsServiceAccountsPullSecrets() {
         create(Kind.SERVICE_ACCOUNT, "cart", "\"imagePullSecrets\":[{\"name\":\"registry\"}]");
 
         assertThat(pod("\"serviceAccountName\":\"cart\"", "").getSpec().getImagePullSecrets())
@@ -38,7 +38,7 @@ class PodAdmissionTest {
     }
 
     @Test
-    void thePriorityIsThatOfTheClass() {
+    void priorityComesFromThePriorityClass() {
         assertThat(refusal(() -> pod("\"priorityClassName\":\"high\"", "")).answer())
                 .isEqualTo("pods \"a\" is forbidden: no PriorityClass with name high was found");
         create(Kind.PRIORITY_CLASS, "high", "\"value\":1000");
@@ -48,7 +48,7 @@ class PodAdmissionTest {
     }
 
     @Test
-    void aLimitRangeFillsInWhatAQuotaWantsToKnow() {
+    void limitRangeDefaultsSatisfyAQuotasRequiredResources() {
         quota("\"hard\":{\"limits.cpu\":\"1\",\"requests.cpu\":\"1\"}");
         assertThat(refusal(() -> pod("", "")).answer())
                 .contains("failed quota: small: must specify limits.cpu for: server; requests.cpu for: server");
@@ -75,15 +75,15 @@ class PodAdmissionTest {
         "scopeSelector":{"matchExpressions":[{"scopeName":"PriorityClass","operator":"In","values":["system-node-critical"]}]} | "priorityClassName":"system-node-critical" | "priorityClassName":"system-cluster-critical"
         "scopes":["CrossNamespacePodAffinity"] | "affinity":{"podAffinity":{"requiredDuringSchedulingIgnoredDuringExecution":[{"topologyKey":"z","namespaces":["x"]}]}} | ``
         """)
-    void aQuotaIsOnlyAboutThePodsOfItsScopes(String scopes, String about, String others) {
+    void aQuotaAppliesOnlyToPodsInItsScopes(String scopes, String inScope, String outOfScope) {
         quota("\"hard\":{\"pods\":\"0\"}," + scopes);
 
-        assertThat(refusal(() -> pod(about, "")).reason()).isEqualTo(Reason.QUOTA);
-        assertThat(pod(others, "")).isNotNull();
+        assertThat(refusal(() -> pod(inScope, "")).reason()).isEqualTo(Reason.QUOTA);
+        assertThat(pod(outOfScope, "")).isNotNull();
     }
 
     @Test
-    void aQuotaThatIsOverdrawnForSomethingElseIsNoObstacle() {
+    void aQuotaExceededForAnotherResourceDoesNotBlockAPod() {
         create(Kind.CONFIG_MAP, "one", "\"data\":{}");
         quota("\"hard\":{\"configmaps\":\"0\",\"pods\":\"1\"}");
 

@@ -23,14 +23,14 @@ class QuotasTest {
     private final ApiServer server = given.server;
 
     @Test
-    void aPodOverTheNumberIsRefused() {
+    void aPodOverThePodQuotaIsRejected() {
         quota("pods", "1");
         server.create(WHO, Kind.POD, pod("a"));
 
-        KubeException refusal = refusal(() -> server.create(WHO, Kind.POD, pod("b")));
+        KubeException failure = refusal(() -> server.create(WHO, Kind.POD, pod("b")));
 
-        assertThat(refusal.reason()).isEqualTo(Reason.QUOTA);
-        assertThat(refusal)
+        assertThat(failure.reason()).isEqualTo(Reason.QUOTA);
+        assertThat(failure)
                 .hasMessage("cluster gd9-a: create pod/b in shop: 403 pods \"b\" is forbidden: exceeded quota: small,"
                         + " requested: pods=1, used: pods=1, limited: pods=1");
     }
@@ -38,16 +38,16 @@ class QuotasTest {
     @Test
     void requestsAreAddedUp() {
         quota("requests.cpu", "1");
-        server.create(WHO, Kind.POD, wanting("a", "600m"));
+        server.create(WHO, Kind.POD, requesting("a", "600m"));
 
-        assertThat(refusal(() -> server.create(WHO, Kind.POD, wanting("b", "500m")))
+        assertThat(refusal(() -> server.create(WHO, Kind.POD, requesting("b", "500m")))
                         .reason())
                 .isEqualTo(Reason.QUOTA);
-        assertThat(server.create(WHO, Kind.POD, wanting("c", "400m"))).isNotNull();
+        assertThat(server.create(WHO, Kind.POD, requesting("c", "400m"))).isNotNull();
     }
 
     @Test
-    void underAQuotaAPodMustSayWhatItWants() {
+    void aPodMustSpecifyTheRequestsThatAQuotaTracks() {
         quota("requests.memory", "1Gi");
 
         assertThat(refusal(() -> server.create(WHO, Kind.POD, pod("a"))))
@@ -55,7 +55,7 @@ class QuotasTest {
     }
 
     @Test
-    void aPodThatEndedMakesRoom() {
+    void aTerminatedPodFreesItsQuota() {
         quota("pods", "1");
         Pod done = server.create(WHO, Kind.POD, pod("a"));
         server.updateStatus(
@@ -83,7 +83,7 @@ class QuotasTest {
     }
 
     @Test
-    void theStatusSaysWhatIsUsed() {
+    void theStatusReportsCurrentUsage() {
         quota("pods", "5");
         server.create(WHO, Kind.POD, pod("a"));
         server.create(WHO, Kind.POD, pod("b"));
@@ -117,7 +117,7 @@ class QuotasTest {
                         .build());
     }
 
-    private static Pod wanting(String name, String cpu) {
+    private static Pod requesting(String name, String cpu) {
         return new PodBuilder(pod(name))
                 .editSpec()
                 .editFirstContainer()

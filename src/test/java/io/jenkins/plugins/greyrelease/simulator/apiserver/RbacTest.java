@@ -27,15 +27,15 @@ class RbacTest {
     private final SimulatedClusterPort port = new SimulatedClusterPort(server, given.time, new SplittableRandom(2));
 
     @Test
-    void thePortIsRefusedWhatItsUserMayNot() {
-        var made = server.create("kubectl", Kind.DEPLOYMENT, Given.deployment("cart"));
+    void anUpdateIsForbiddenWhenPatchAndUpdateAreDenied() {
+        var created = server.create("kubectl", Kind.DEPLOYMENT, Given.deployment("cart"));
         server.rbac().deny(SimulatedClusterPort.WHO, NO_PATCHES);
-        CompletableFuture<?> whole = port.update(Kind.DEPLOYMENT, made, made, WriteOptions.FOR_REAL);
+        CompletableFuture<?> whole = port.update(Kind.DEPLOYMENT, created, created, WriteOptions.FOR_REAL);
         given.time.advance(Duration.ofSeconds(1));
         assertThat(whole).as("who may only update sends it whole").isCompleted();
 
         server.rbac().deny(SimulatedClusterPort.WHO, NO_UPDATES);
-        KubeException refusal = failure(port.update(Kind.DEPLOYMENT, made, made, WriteOptions.FOR_REAL));
+        KubeException refusal = failure(port.update(Kind.DEPLOYMENT, created, created, WriteOptions.FOR_REAL));
 
         assertThat(refusal.reason()).isEqualTo(Reason.FORBIDDEN);
         assertThat(refusal)
@@ -45,7 +45,7 @@ class RbacTest {
     }
 
     @Test
-    void controllersAreNeverAsked() {
+    void controllersBypassAuthorization() {
         server.rbac().deny("deployment-controller", new Rbac.Rule(Rbac.ANY, Rbac.ANY, Rbac.ANY));
 
         assertThat(server.create("deployment-controller", Kind.DEPLOYMENT, Given.deployment("cart")))
@@ -53,20 +53,20 @@ class RbacTest {
     }
 
     @Test
-    void aRightGivenBackHoldsAtOnce() {
+    void removingADenialTakesEffectImmediately() {
         server.create("kubectl", Kind.DEPLOYMENT, Given.deployment("cart"));
         Rbac.Rule rule = new Rbac.Rule("get", "deployments", Rbac.ANY);
         server.rbac().deny(SimulatedClusterPort.WHO, rule);
         assertThat(failure(port.get(Kind.DEPLOYMENT, NS, "cart")).status()).isEqualTo(403);
 
         server.rbac().allow(SimulatedClusterPort.WHO, rule);
-        CompletableFuture<?> answer = port.get(Kind.DEPLOYMENT, NS, "cart");
+        CompletableFuture<?> response = port.get(Kind.DEPLOYMENT, NS, "cart");
         given.time.advance(Duration.ofSeconds(1));
-        assertThat(answer).isCompleted();
+        assertThat(response).isCompleted();
     }
 
     @Test
-    void aSubresourceIsARightOfItsOwn() {
+    void aSubresourceIsAuthorizedSeparately() {
         server.create("kubectl", Kind.DEPLOYMENT, Given.deployment("cart"));
         server.rbac().deny(SimulatedClusterPort.WHO, new Rbac.Rule("patch", "deployments/scale", NS));
 
@@ -78,17 +78,17 @@ class RbacTest {
     }
 
     @Test
-    void aUserCanAskForItsRights() {
+    void selfSubjectAccessReviewReflectsDenials() {
         server.rbac().deny(SimulatedClusterPort.WHO, NO_UPDATES);
 
-        assertThat(asked("update", NS)).isFalse();
-        assertThat(asked("update", "web")).isTrue();
-        assertThat(asked("update", null)).as("in all namespaces").isFalse();
-        assertThat(asked("get", NS)).isTrue();
+        assertThat(isAllowed("update", NS)).isFalse();
+        assertThat(isAllowed("update", "web")).isTrue();
+        assertThat(isAllowed("update", null)).as("in all namespaces").isFalse();
+        assertThat(isAllowed("get", NS)).isTrue();
     }
 
     @Test
-    void whomSomethingWasGrantedMayDoThatAndNothingElse() {
+    void aUserWithGrantsIsLimitedToThem() {
         server.create("kubectl", Kind.DEPLOYMENT, Given.deployment("cart"));
         server.rbac()
                 .grant(
@@ -108,15 +108,15 @@ class RbacTest {
         assertThat(failure(port.list(Kind.DEPLOYMENT, null, null)).reason())
                 .as("in all namespaces")
                 .isEqualTo(Reason.FORBIDDEN);
-        assertThat(asked("get", NS)).isTrue();
-        assertThat(asked("update", NS)).isFalse();
+        assertThat(isAllowed("get", NS)).isTrue();
+        assertThat(isAllowed("update", NS)).isFalse();
         assertThat(server.create("kubectl", Kind.DEPLOYMENT, Given.deployment("other")))
                 .as("somebody else")
                 .isNotNull();
     }
 
     @Test
-    void withoutARightNobodyLearnsWhetherAKindIsServed() {
+    void forbiddenTakesPrecedenceOverAnUnservedKind() {
         Kind<GenericKubernetesResource> unknown =
                 new Kind<>(GenericKubernetesResource.class, "shop.example", "v1", "Voucher", "vouchers", true);
         assertThat(failure(port.list(unknown, NS, null)).reason()).isEqualTo(Reason.NOT_FOUND);
@@ -125,8 +125,8 @@ class RbacTest {
         assertThat(failure(port.list(unknown, NS, null)).reason()).isEqualTo(Reason.FORBIDDEN);
     }
 
-    private boolean asked(String verb, String namespace) {
-        SelfSubjectAccessReview question = new SelfSubjectAccessReviewBuilder()
+    private boolean isAllowed(String verb, String namespace) {
+        SelfSubjectAccessReview review = new SelfSubjectAccessReviewBuilder()
                 .withNewSpec()
                 .withNewResourceAttributes()
                 .withGroup("apps")
@@ -136,10 +136,10 @@ class RbacTest {
                 .endResourceAttributes()
                 .endSpec()
                 .build();
-        CompletableFuture<SelfSubjectAccessReview> answer =
-                port.create(Kind.SELF_SUBJECT_ACCESS_REVIEW, question, WriteOptions.FOR_REAL);
+        CompletableFuture<SelfSubjectAccessReview> response =
+                port.create(Kind.SELF_SUBJECT_ACCESS_REVIEW, review, WriteOptions.FOR_REAL);
         given.time.advance(Duration.ofSeconds(1));
-        return answer.join().getStatus().getAllowed();
+        return response.join().getStatus().getAllowed();
     }
 
     private KubeException failure(CompletableFuture<?> call) {

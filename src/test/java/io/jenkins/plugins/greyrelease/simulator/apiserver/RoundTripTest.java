@@ -95,7 +95,7 @@ class RoundTripTest {
     private final ApiServer server = new Given().server;
 
     @Test
-    void aPatchThatSaysNothingChangesNothing() {
+    void anEmptyPatchChangesNothing() {
         Manifests manifests = Manifests.parse("rich.yaml", RICH, "shop");
         assertThat(manifests.remarks()).isEmpty();
         Seeding.create(manifests, server, WHO);

@@ -21,7 +21,7 @@ class SeedingTest {
     }
 
     @Test
-    void whatTheServerRefusesIsSaid() {
+    void aRejectedObjectIsReported() {
         Manifests manifests = Manifests.parse("all.yaml", deployment("Cart!"), "shop");
 
         assertThatThrownBy(() -> Seeding.create(manifests, server, "kubectl"))

@@ -23,14 +23,14 @@ class StrictDecoderTest {
         {"spec":{"strategy":{"rollingUpdate":{"maxSurge":true}}}} | json: cannot unmarshal bool into Go value of type int32
         {"spec":{"template":{"spec":{"containers":[{"resources":{"limits":{"memory":"128mb"}}}]}}}} | quantities must match the regular expression
         """)
-    void aValueOfTheWrongTypeIsRefusedInGosWords(String json, String words) {
+    void aValueOfTheWrongTypeIsRejectedWithGosMessage(String json, String message) {
         assertThatThrownBy(() -> read(json))
                 .isInstanceOf(StrictDecoder.Misfit.class)
-                .hasMessageStartingWith(words);
+                .hasMessageStartingWith(message);
     }
 
     @Test
-    void fieldsThatTheKindDoesNotHaveAreNotedAndLeftOut() throws JsonProcessingException {
+    void unknownFieldsAreReportedAndDropped() throws JsonProcessingException {
         var decoded = read("""
             {"spec":{"replica":3,"template":{"spec":{"containers":[{"name":"a","livenesProbe":{}}]}}}}
             """);
@@ -60,7 +60,7 @@ class StrictDecoderTest {
     }
 
     @Test
-    void newerFieldsThanTheModelsAreKept() throws JsonProcessingException {
+    void fieldsNewerThanTheModelsAreKept() throws JsonProcessingException {
         var decoded = read("{\"spec\":{\"template\":{\"spec\":{\"hostnameOverride\":\"a\"}}}}");
 
         assertThat(decoded.problems()).isEmpty();

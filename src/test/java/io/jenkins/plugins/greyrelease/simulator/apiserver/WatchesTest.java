@@ -28,33 +28,33 @@ class WatchesTest {
 
     private final Given given = new Given();
     private final ApiServer server = given.server;
-    private final List<String> heard = new ArrayList<>();
+    private final List<String> events = new ArrayList<>();
     /** The number of events that had been received when each watch was opened. */
     private final List<Integer> openedAfter = new ArrayList<>();
 
     @Test
-    void aWatchHearsWhatItMissedAndThenEveryChangeInOrder() {
+    void aWatchReceivesMissedChangesAndThenNewOnesInOrder() {
         server.create(WHO, Kind.DEPLOYMENT, deployment("a"));
         server.create(WHO, Kind.DEPLOYMENT, deployment("b"));
         watch(NS, Selector.EVERYTHING, "1001");
         server.scale(WHO, Kind.DEPLOYMENT, NS, "a", 5);
         server.delete(WHO, Kind.DEPLOYMENT, NS, "b", DeleteOptions.BACKGROUND);
 
-        assertThat(heard).containsExactly("ADDED b@1002", "MODIFIED a@1003", "DELETED b@1004");
+        assertThat(events).containsExactly("ADDED b@1002", "MODIFIED a@1003", "DELETED b@1004");
         assertThat(openedAfter).containsExactly(0);
     }
 
     @Test
-    void aWatchWithoutVersionBeginsWithWhatIsThere() {
+    void aWatchWithoutAVersionStartsWithTheExistingObjects() {
         server.create(WHO, Kind.DEPLOYMENT, deployment("a"));
         watch(NS, Selector.EVERYTHING, null);
         watch("elsewhere", Selector.EVERYTHING, "0");
 
-        assertThat(heard).containsExactly("ADDED a@1001");
+        assertThat(events).containsExactly("ADDED a@1001");
     }
 
     @Test
-    void anObjectThatBeginsOrCeasesToMatchAppearsOrLeaves() {
+    void anObjectThatStartsOrStopsMatchingIsAddedOrDeleted() {
         watch(NS, Selector.of(Map.of("team", "x")), "1000");
         server.create(WHO, Kind.DEPLOYMENT, deployment("a"));
         label("x");
@@ -62,7 +62,7 @@ class WatchesTest {
         label("x");
         server.delete(WHO, Kind.DEPLOYMENT, NS, "a", DeleteOptions.BACKGROUND);
 
-        assertThat(heard).containsExactly("ADDED a@1002", "DELETED a@1003", "ADDED a@1004", "DELETED a@1005");
+        assertThat(events).containsExactly("ADDED a@1002", "DELETED a@1003", "ADDED a@1004", "DELETED a@1005");
     }
 
     @Test
@@ -72,12 +72,12 @@ class WatchesTest {
             server.create(WHO, Kind.DEPLOYMENT, deployment(name));
         }
 
-        KubeException refusal = refusal(() -> watch(NS, Selector.EVERYTHING, "1000"));
-        assertThat(refusal.reason()).isEqualTo(Reason.EXPIRED);
-        assertThat(refusal.status()).isEqualTo(410);
+        KubeException failure = refusal(() -> watch(NS, Selector.EVERYTHING, "1000"));
+        assertThat(failure.reason()).isEqualTo(Reason.EXPIRED);
+        assertThat(failure.status()).isEqualTo(410);
         assertThat(openedAfter).isEmpty();
         watch(NS, Selector.EVERYTHING, "1001");
-        assertThat(heard).containsExactly("ADDED b@1002", "ADDED c@1003");
+        assertThat(events).containsExactly("ADDED b@1002", "ADDED c@1003");
     }
 
     @Test
@@ -88,55 +88,55 @@ class WatchesTest {
         assertThat(refusal(() -> watch(NS, Selector.EVERYTHING, "1000")).reason())
                 .isEqualTo(Reason.EXPIRED);
         watch(NS, Selector.EVERYTHING, "1001");
-        assertThat(heard).isEmpty();
+        assertThat(events).isEmpty();
     }
 
     @Test
-    void bookmarksTellHowFarAQuietWatchHasCome() {
+    void anIdleWatchReceivesBookmarks() {
         watch(NS, Selector.of(Map.of("no", "match")), "1000");
         server.create(WHO, Kind.DEPLOYMENT, deployment("a"));
         given.time.advance(Duration.ofSeconds(90));
 
-        assertThat(heard).containsExactly("bookmark 1001");
+        assertThat(events).containsExactly("bookmark 1001");
     }
 
     @Test
-    void aClosedWatchHearsNothing() {
+    void aClosedWatchReceivesNothing() {
         Watch watch = watch(NS, Selector.EVERYTHING, "1000");
         watch.close();
         server.create(WHO, Kind.DEPLOYMENT, deployment("a"));
         given.time.advance(Duration.ofMinutes(5));
 
-        assertThat(heard).isEmpty();
+        assertThat(events).isEmpty();
     }
 
     @Test
-    void theEventsOfOneWatchKeepTheirOrderThroughThePort() {
+    void theClientDeliversWatchEventsInOrder() {
         SimulatedClusterPort port = new SimulatedClusterPort(server, given.time, new SplittableRandom(5));
         port.watch(Kind.DEPLOYMENT, NS, Selector.EVERYTHING, "1000", listener());
         given.time.advance(Duration.ofSeconds(1));
         for (int i = 0; i < 20; i++) {
             server.create(WHO, Kind.DEPLOYMENT, deployment("d" + i));
         }
-        assertThat(heard).isEmpty();
+        assertThat(events).isEmpty();
         given.time.advance(Duration.ofSeconds(1));
 
-        assertThat(heard).hasSize(20).isSortedAccordingTo((a, b) -> a.split("@")[1].compareTo(b.split("@")[1]));
+        assertThat(events).hasSize(20).isSortedAccordingTo((a, b) -> a.split("@")[1].compareTo(b.split("@")[1]));
     }
 
     @Test
-    void anExpiredWatchIsClosedThroughThePort() {
+    void theClientClosesAnExpiredWatch() {
         server.create(WHO, Kind.DEPLOYMENT, deployment("a"));
         server.compact();
         new SimulatedClusterPort(server, given.time, new SplittableRandom(5))
                 .watch(Kind.DEPLOYMENT, NS, Selector.EVERYTHING, "7", listener());
         given.time.advance(Duration.ofSeconds(1));
 
-        assertThat(heard).containsExactly("closed EXPIRED");
+        assertThat(events).containsExactly("closed EXPIRED");
     }
 
     @Test
-    void aCallThroughThePortTakesTimeBothWays() {
+    void theClientDelaysBothRequestAndResponse() {
         SimulatedClusterPort port = new SimulatedClusterPort(server, given.time, new SplittableRandom(5));
         port.latency(() -> Duration.ofMillis(10));
         var call = port.create(Kind.DEPLOYMENT, deployment("a"), WriteOptions.FOR_REAL);
@@ -162,23 +162,23 @@ class WatchesTest {
         return new WatchListener<>() {
             @Override
             public void opened() {
-                openedAfter.add(heard.size());
+                openedAfter.add(events.size());
             }
 
             @Override
             public void event(Type type, Deployment object) {
-                heard.add(type + " " + object.getMetadata().getName() + "@"
+                events.add(type + " " + object.getMetadata().getName() + "@"
                         + object.getMetadata().getResourceVersion());
             }
 
             @Override
             public void bookmark(String resourceVersion) {
-                heard.add("bookmark " + resourceVersion);
+                events.add("bookmark " + resourceVersion);
             }
 
             @Override
             public void closed(KubeException cause) {
-                heard.add("closed " + cause.reason());
+                events.add("closed " + cause.reason());
             }
         };
     }

@@ -78,7 +78,7 @@ class DisruptionControllerTest {
     }
 
     @Test
-    void countsAMinimumOverThePodsThatAreThere() {
+    void minAvailableIsCountedOverTheExistingPods() {
         world.deployment("cart", 10);
         budget("cart", new IntOrString(9), null);
         assertThat(numbers(status("cart"))).containsExactly(10, 9, 10, 1);
@@ -91,7 +91,7 @@ class DisruptionControllerTest {
     }
 
     @Test
-    void evictionSpendsFromTheBudgetAndIsThenRefusedWithItsReason() {
+    void anEvictionUsesUpTheBudgetAndTheNextIsRejected() {
         world.deployment("cart", 3);
         budget("cart", null, new IntOrString(1));
         evict(pod(0));
@@ -104,7 +104,7 @@ class DisruptionControllerTest {
     }
 
     @Test
-    void aBudgetOfZeroNeverLetsAPodGo() {
+    void aBudgetOfZeroAllowsNoEviction() {
         world.deployment("cart", 3);
         budget("cart", null, new IntOrString(0));
 
@@ -125,7 +125,7 @@ class DisruptionControllerTest {
     }
 
     @Test
-    void podsWithoutABudgetMayGo() {
+    void podsWithoutABudgetCanBeEvicted() {
         world.deployment("cart", 3);
         world.run(Duration.ofSeconds(1));
 
@@ -188,7 +188,7 @@ class DisruptionControllerTest {
     }
 
     @Test
-    void podsOfADaemonSetCannotBeCountedAndNoneMayGo() {
+    void daemonSetPodsFailTheSyncAndBlockEvictions() {
         world.deployment("cart", 3);
         pod(OwnerReferences.reference(
                 Kind.DAEMON_SET,

@@ -42,7 +42,7 @@ class EndpointSlicesTest {
     }
 
     @Test
-    void aNameForAnotherHostHasNoSlices() {
+    void anExternalNameServiceHasNoSlices() {
         rig.createService("cart");
         Service service = rig.api.get(Kind.SERVICE, Rig.SHOP, "cart");
         rig.api.create(
@@ -67,7 +67,7 @@ class EndpointSlicesTest {
     }
 
     @Test
-    void aSliceHoldsAHundred() {
+    void aSliceHoldsAtMost100Endpoints() {
         cart(230);
 
         assertThat(slices()).extracting(each -> each.getEndpoints().size()).containsExactlyInAnyOrder(100, 100, 30);
@@ -86,7 +86,7 @@ class EndpointSlicesTest {
     }
 
     @Test
-    void aPodOnItsWayOutStillServesButIsNotReady() {
+    void aTerminatingPodIsServingButNotReady() {
         rig.images.set("cart:1", ImageBehaviour.NORMAL.endsIn(Duration.ofSeconds(20)));
         cart(2);
 

@@ -165,7 +165,7 @@ class HandOverTest {
         return uids;
     }
 
-    private static void assertQuiet(Rig rig, List<String> before) {
+    private static void assertNoPodChurn(Rig rig, List<String> before) {
         rig.advance(Duration.ofMinutes(10));
         assertThat(uids(rig)).isEqualTo(before);
         Deployment d = rig.deployment("cart");
@@ -176,18 +176,18 @@ class HandOverTest {
     }
 
     @Test
-    void isQuietOnIdleControllers() {
+    void replacesNoPodsWithIdleControllers() {
         Rig rig = released(1);
         List<String> before = uids(rig);
 
         new HandOver(rig, true, step -> {}).run();
 
-        assertQuiet(rig, before);
+        assertNoPodChurn(rig, before);
     }
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
-    void isQuietWhenTheViewOfDeploymentsIsBehind(long seed) {
+    void replacesNoPodsWhenTheCachesLag(long seed) {
         Rig rig = released(seed);
         List<String> before = uids(rig);
         SplittableRandom random = new SplittableRandom(seed);
@@ -196,24 +196,24 @@ class HandOverTest {
 
         new HandOver(rig, true, step -> {}).run();
 
-        assertQuiet(rig, before);
+        assertNoPodChurn(rig, before);
     }
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
-    void isQuietWhenTheControllersStallAtRandom(long seed) {
+    void replacesNoPodsWhenTheControllersStallAtRandom(long seed) {
         Rig rig = released(seed);
         List<String> before = uids(rig);
         stallAtRandom(rig, new SplittableRandom(seed));
 
         new HandOver(rig, true, step -> {}).run();
 
-        assertQuiet(rig, before);
+        assertNoPodChurn(rig, before);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5, 6})
-    void isQuietWhenTheControllersAreKilledAfterAStep(int killedAfter) {
+    void replacesNoPodsWhenTheControllersRestartAfterAStep(int killedAfter) {
         Rig rig = released(killedAfter);
         List<String> before = uids(rig);
 
@@ -224,11 +224,11 @@ class HandOverTest {
                 })
                 .run();
 
-        assertQuiet(rig, before);
+        assertNoPodChurn(rig, before);
     }
 
     @Test
-    void withoutItsWaitsItDeletesPodsOnBusyControllers() {
+    void deletesPodsWithoutItsWaitsWhenTheCacheLags() {
         int churned = 0;
         for (long seed = 1; seed <= 10; seed++) {
             Rig rig = released(seed);
@@ -248,7 +248,7 @@ class HandOverTest {
         rig.time.after(Duration.ofMillis(random.nextInt(400)), () -> {
             rig.controllers.stop();
             rig.time.after(Duration.ofMillis(random.nextInt(2000)), () -> {
-                rig.controllers.go();
+                rig.controllers.resume();
                 if (rig.time.elapsed().compareTo(Duration.ofMinutes(5)) < 0) {
                     stallAtRandom(rig, random);
                 }

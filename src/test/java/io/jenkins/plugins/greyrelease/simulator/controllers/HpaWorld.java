@@ -117,12 +117,12 @@ public final class HpaWorld {
     public String condition(String hpa, String type) {
         return hpa(hpa).getStatus().getConditions().stream()
                 .filter(each -> each.getType().equals(type))
-                .map(HpaWorld::words)
+                .map(HpaWorld::describe)
                 .findFirst()
                 .orElse("absent");
     }
 
-    private static String words(HorizontalPodAutoscalerCondition condition) {
+    private static String describe(HorizontalPodAutoscalerCondition condition) {
         return condition.getStatus() + " " + condition.getReason();
     }
 

@@ -26,7 +26,7 @@ class PodObstaclesTest {
     private final Rig rig = new Rig();
 
     @Test
-    void withoutItsServiceAccountNoPodIsMade() {
+    void noPodIsCreatedWithoutItsServiceAccount() {
         start(spec -> spec.withServiceAccountName("cart"));
 
         assertThat(rig.pods("cart")).isEmpty();
@@ -53,7 +53,7 @@ class PodObstaclesTest {
     }
 
     @Test
-    void aVariableWaitsForItsKey() {
+    void anEnvVarWaitsForItsConfigMapKey() {
         start(spec -> spec.editFirstContainer()
                 .addNewEnv()
                 .withName("COLOUR")
@@ -75,7 +75,7 @@ class PodObstaclesTest {
     }
 
     @Test
-    void whatIsOptionalOrEverywhereIsNotWaitedFor() {
+    void optionalAndBuiltInDependenciesDoNotBlockThePod() {
         start(spec -> spec.addNewVolume()
                 .withName("ca")
                 .withNewConfigMap()
@@ -108,7 +108,7 @@ class PodObstaclesTest {
     }
 
     @Test
-    void aReadinessGateThatNobodySetsKeepsThePodUnready() {
+    void anUnsetReadinessGateKeepsThePodUnready() {
         start(spec -> spec.addNewReadinessGate("shop.example/warm"));
         rig.advance(Duration.ofMinutes(1));
         assertThat(PodQueries.condition(pod(), "ContainersReady").getStatus()).isEqualTo("True");
@@ -129,7 +129,7 @@ class PodObstaclesTest {
     }
 
     @Test
-    void aPodFindsNoNodeWithoutItsClaim() {
+    void aPodIsUnschedulableWithoutItsClaim() {
         start(spec -> spec.addNewVolume()
                 .withName("data")
                 .withNewPersistentVolumeClaim("data", false)

@@ -14,10 +14,10 @@ class FaultPlanTest {
     private final FaultPlan plan = new FaultPlan(
             time,
             List.of(target("a"), target("b")),
-            (cluster, fault, begins) -> note((begins ? "begin " : "end ") + cluster));
+            (cluster, fault, started) -> note((started ? "begin " : "end ") + cluster));
 
-    private void note(String what) {
-        log.add(time.elapsed().toSeconds() + " " + what);
+    private void note(String entry) {
+        log.add(time.elapsed().toSeconds() + " " + entry);
     }
 
     private FaultTarget target(String cluster) {
@@ -39,7 +39,7 @@ class FaultPlanTest {
     }
 
     @Test
-    void aFaultWithoutClusterBeginsEverywhereAndEndsAfterItsTime() {
+    void aFaultWithoutAClusterStartsEverywhereAndEndsAfterItsDuration() {
         start("slow-api=1s@10s+20s");
         time.advance(Duration.ofMinutes(1));
 
@@ -47,7 +47,7 @@ class FaultPlanTest {
     }
 
     @Test
-    void aFaultOfABatchBeginsOnceWhenThatBatchStartsInItsCluster() {
+    void aBatchFaultStartsOnceWhenThatBatchStartsInItsCluster() {
         start("cluster-down=b@batch:2");
 
         plan.batchStarted("a", "shop/cart", 2);
@@ -74,14 +74,14 @@ class FaultPlanTest {
     }
 
     @Test
-    void aFaultFromTheBeginningBeginsAtOnce() {
+    void aFaultAtTimeZeroStartsImmediately() {
         start("broken-image/a");
 
         assertThat(log).containsExactly("0 begin a");
     }
 
     @Test
-    void endingAllEndsWhatGoesOnJustOnceAndForgetsTheRest() {
+    void endAllEndsActiveFaultsOnceAndDropsWaitingOnes() {
         start("slow-api=1s/b+20s", "node-loss@batch:3");
 
         plan.endAll();

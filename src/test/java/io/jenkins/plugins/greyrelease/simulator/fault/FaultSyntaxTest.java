@@ -19,14 +19,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class FaultSyntaxTest {
     private static final List<String> CLUSTERS = List.of("gd9-a", "gd9-b");
-    private static final When SECOND = new When(new AtBatch(2), Optional.empty(), Optional.empty());
+    private static final When SECOND_BATCH = new When(new AtBatch(2), Optional.empty(), Optional.empty());
 
     private static FaultSpec parse(String text) {
         return FaultSyntax.parse(List.of(text), CLUSTERS).get(0);
     }
 
     @Test
-    void readsEveryKindOfFault() {
+    void parsesEveryKindOfFault() {
         assertThat(parse("broken-image"))
                 .isEqualTo(new FaultSpec.BrokenImage(Broken.NEVER_READY, Duration.ZERO, When.ALWAYS));
         assertThat(parse("broken-image:never-pulls"))
@@ -34,7 +34,7 @@ class FaultSyntaxTest {
         assertThat(parse("broken-image:crashes-after=2m"))
                 .isEqualTo(new FaultSpec.BrokenImage(Broken.CRASHES, Duration.ofMinutes(2), When.ALWAYS));
         assertThat(parse("slow-start=60s")).isEqualTo(new FaultSpec.SlowStart(Duration.ofMinutes(1), When.ALWAYS));
-        assertThat(parse("node-loss")).isEqualTo(new FaultSpec.NodeLoss(1, SECOND));
+        assertThat(parse("node-loss")).isEqualTo(new FaultSpec.NodeLoss(1, SECOND_BATCH));
         assertThat(parse("slow-api=500ms")).isEqualTo(new FaultSpec.SlowApi(Duration.ofMillis(500), When.ALWAYS));
         assertThat(parse("errors=429")).isEqualTo(new FaultSpec.ApiErrors(Answer.TOO_MANY_REQUESTS, 0.2, When.ALWAYS));
         assertThat(parse("errors=timeout:30%")).isEqualTo(new FaultSpec.ApiErrors(Answer.TIMEOUT, 0.3, When.ALWAYS));
@@ -42,15 +42,15 @@ class FaultSyntaxTest {
                 .isEqualTo(new FaultSpec.Operate(
                         FaultSpec.Order.PAUSE,
                         new When(new AtBatch(2), Optional.of(Duration.ofMinutes(5)), Optional.empty())));
-        assertThat(parse("operator=promote@10m").says()).isEqualTo("an operator: promote");
+        assertThat(parse("operator=promote@10m").describe()).isEqualTo("an operator: promote");
         assertThat(parse("quota=pods:12")).isEqualTo(new FaultSpec.Quota(12, When.ALWAYS));
-        assertThat(parse("edit=scale=5")).isEqualTo(new FaultSpec.Edit(EditKind.SCALE, 5, SECOND));
-        assertThat(parse("edit=delete-canary")).isEqualTo(new FaultSpec.Edit(EditKind.DELETE_CANARY, 0, SECOND));
-        assertThat(parse("load=x3")).isEqualTo(new FaultSpec.LoadSpike(3, SECOND));
+        assertThat(parse("edit=scale=5")).isEqualTo(new FaultSpec.Edit(EditKind.SCALE, 5, SECOND_BATCH));
+        assertThat(parse("edit=delete-canary")).isEqualTo(new FaultSpec.Edit(EditKind.DELETE_CANARY, 0, SECOND_BATCH));
+        assertThat(parse("load=x3")).isEqualTo(new FaultSpec.LoadSpike(3, SECOND_BATCH));
     }
 
     @Test
-    void readsWhereWhenAndHowLong() {
+    void parsesClusterTriggerAndDuration() {
         assertThat(parse("cluster-down=gd9-b@batch:3+5m"))
                 .isEqualTo(new FaultSpec.ClusterDown(
                         new When(new AtBatch(3), Optional.of(Duration.ofMinutes(5)), Optional.of("gd9-b"))));
@@ -81,7 +81,7 @@ class FaultSyntaxTest {
                 "node-loss@batch:0|wanted is batch: and a number from 1",
                 "NODE LOSS|is not a fault"
             })
-    void saysWhatIsWrong(String text, String message) {
+    void invalidFaultsAreRejectedWithAnExplanation(String text, String message) {
         assertThatThrownBy(() -> parse(text))
                 .isInstanceOf(BadArgumentsException.class)
                 .hasMessageContaining("--fault: '" + text + "'")
@@ -90,7 +90,7 @@ class FaultSyntaxTest {
     }
 
     @Test
-    void allThatIsWrongIsSaidAtOnceWithTheGrammarOnce() {
+    void allErrorsAreReportedTogetherFollowedByTheGrammar() {
         assertThatThrownBy(() -> FaultSyntax.parse(List.of("slow", "load=x3", "quota"), CLUSTERS))
                 .isInstanceOfSatisfying(BadArgumentsException.class, e -> assertThat(e.problems())
                         .hasSize(2)
@@ -100,7 +100,7 @@ class FaultSyntaxTest {
     }
 
     @Test
-    void everyExampleOfTheGrammarCanBeRead() {
+    void examplesFromTheGrammarCanBeParsed() {
         for (String text : List.of(
                 "broken-image:crashes-after=2m",
                 "slow-start=60s",
@@ -111,7 +111,7 @@ class FaultSyntaxTest {
                 "edit=hpa-max=5",
                 "load=x3")) {
             assertThat(FaultSyntax.GRAMMAR).contains(text.split("[=:]")[0]);
-            assertThat(parse(text).says()).isNotBlank();
+            assertThat(parse(text).describe()).isNotBlank();
         }
     }
 }

@@ -19,11 +19,11 @@ class FaultyClusterTest {
     private final FaultyCluster cluster = stage.cluster;
 
     @Test
-    void withoutFaultsEverythingPasses() {
-        CompletableFuture<?> made = stage.create("a");
-        stage.passSeconds(1);
+    void callsSucceedWithoutFaults() {
+        CompletableFuture<?> created = stage.create("a");
+        stage.advanceSeconds(1);
 
-        assertThat(outcome(made)).isEqualTo("done");
+        assertThat(outcome(created)).isEqualTo("done");
         assertThat(cluster.name()).isEqualTo("gd9-a");
     }
 
@@ -31,21 +31,21 @@ class FaultyClusterTest {
     void aClusterThatIsDownIsUnreachableUntilItIsBack() {
         cluster.down();
         CompletableFuture<?> lost = stage.create("a");
-        stage.passSeconds(1);
+        stage.advanceSeconds(1);
         cluster.up();
-        CompletableFuture<?> made = stage.create("b");
-        stage.passSeconds(1);
+        CompletableFuture<?> created = stage.create("b");
+        stage.advanceSeconds(1);
 
         assertThat(outcome(lost)).isEqualTo("UNREACHABLE");
-        assertThat(outcome(made)).isEqualTo("done");
+        assertThat(outcome(created)).isEqualTo("done");
         assertThat(stage.stored()).containsExactly("b");
     }
 
     @Test
-    void aWriteUnderWayWhenTheClusterGoesDownMayBeDone() {
+    void anInFlightWriteMayBeAppliedWhenTheClusterGoesDown() {
         CompletableFuture<?> call = stage.create("a");
         cluster.down();
-        stage.passSeconds(1);
+        stage.advanceSeconds(1);
 
         assertThat(outcome(call)).isEqualTo("UNREACHABLE");
         assertThat(stage.stored()).containsExactly("a");
@@ -54,25 +54,25 @@ class FaultyClusterTest {
     @Test
     void goingDownBreaksTheWatches() {
         stage.watch(cluster);
-        stage.passSeconds(1);
+        stage.advanceSeconds(1);
         cluster.down();
-        stage.passSeconds(1);
+        stage.advanceSeconds(1);
         stage.store("a");
         stage.watch(cluster);
-        stage.passSeconds(1);
+        stage.advanceSeconds(1);
 
-        assertThat(stage.heard).containsExactly("closed UNREACHABLE", "closed UNREACHABLE");
+        assertThat(stage.events).containsExactly("closed UNREACHABLE", "closed UNREACHABLE");
         assertThat(stage.opened).as("only the watch of before was taken").isEqualTo(1);
     }
 
     @Test
-    void anErrorBurstEndsAfterItsTimes() {
+    void anErrorBurstEndsAfterItsHitLimit() {
         FaultyCluster.Active burst =
-                cluster.begin(Fault.always(Fault.WRITES, Fault.serverError()).times(2));
+                cluster.start(Fault.always(Fault.WRITES, Fault.serverError()).times(2));
         List<String> outcomes = new ArrayList<>();
         for (String name : List.of("a", "b", "c")) {
             CompletableFuture<?> call = stage.create(name);
-            stage.passSeconds(1);
+            stage.advanceSeconds(1);
             outcomes.add(outcome(call));
         }
 
@@ -81,11 +81,11 @@ class FaultyClusterTest {
     }
 
     @Test
-    void aRefusalCarriesRetryAfter() {
-        cluster.begin(Fault.always(Fault.ANY, Fault.tooManyRequests(Duration.ofSeconds(7))));
+    void aThrottlingErrorIncludesRetryAfter() {
+        cluster.start(Fault.always(Fault.ANY, Fault.tooManyRequests(Duration.ofSeconds(7))));
         KubeException[] failure = new KubeException[1];
         stage.create("a").whenComplete((r, e) -> failure[0] = (KubeException) e);
-        stage.passSeconds(1);
+        stage.advanceSeconds(1);
 
         assertThat(failure[0].retryAfter()).contains(Duration.ofSeconds(7));
         assertThat(failure[0])
@@ -93,11 +93,11 @@ class FaultyClusterTest {
     }
 
     @Test
-    void aFaultEndsAfterItsTimeOrWhenItIsEnded() {
+    void aFaultEndsAfterItsDurationOrWhenEndedExplicitly() {
         cluster.begin(Fault.always(Fault.ANY, Fault.conflict()), Duration.ofSeconds(5));
-        FaultyCluster.Active other = cluster.begin(Fault.always(Fault.ANY, Fault.forbidden()));
+        FaultyCluster.Active other = cluster.start(Fault.always(Fault.ANY, Fault.forbidden()));
         assertThat(outcomeOfCreate("a")).isEqualTo("CONFLICT");
-        stage.passSeconds(5);
+        stage.advanceSeconds(5);
         assertThat(outcomeOfCreate("a")).isEqualTo("FORBIDDEN");
         other.end();
         assertThat(outcomeOfCreate("a")).isEqualTo("done");
@@ -105,13 +105,13 @@ class FaultyClusterTest {
 
     @Test
     void aTimeoutMayHideAWriteThatLanded() {
-        cluster.begin(Fault.always(Fault.WRITES, new FaultEffect.LoseAnswer()).times(1));
-        cluster.begin(Fault.always(Fault.WRITES, new FaultEffect.LoseRequest()).times(1));
+        cluster.start(Fault.always(Fault.WRITES, new FaultEffect.LoseAnswer()).times(1));
+        cluster.start(Fault.always(Fault.WRITES, new FaultEffect.LoseRequest()).times(1));
         CompletableFuture<?> landed = stage.create("landed");
         CompletableFuture<?> lost = stage.create("lost");
-        stage.passSeconds(64);
+        stage.advanceSeconds(64);
         assertThat(outcome(landed)).isEqualTo("open");
-        stage.passSeconds(2);
+        stage.advanceSeconds(2);
 
         assertThat(outcome(landed)).isEqualTo("TIMEOUT");
         assertThat(outcome(lost)).isEqualTo("TIMEOUT");
@@ -121,22 +121,22 @@ class FaultyClusterTest {
     @Test
     void aSlowWriteCanLandAfterItsTimeout() {
         cluster.timeout(Duration.ofSeconds(10));
-        cluster.begin(Fault.always(Fault.WRITES, new FaultEffect.Delay(Duration.ofSeconds(20), Duration.ZERO)));
+        cluster.start(Fault.always(Fault.WRITES, new FaultEffect.Delay(Duration.ofSeconds(20), Duration.ZERO)));
         CompletableFuture<?> late = stage.create("late");
-        stage.passSeconds(11);
+        stage.advanceSeconds(11);
         assertThat(outcome(late)).isEqualTo("TIMEOUT");
         assertThat(stage.stored()).isEmpty();
-        stage.passSeconds(10);
+        stage.advanceSeconds(10);
         assertThat(stage.stored()).containsExactly("late");
     }
 
     @Test
-    void slowIsLaterAndElseTheSame() {
-        cluster.begin(Fault.always(Fault.ANY, Fault.slow(Duration.ofSeconds(4))));
+    void aSlowCallSucceedsAfterTheExtraLatency() {
+        cluster.start(Fault.always(Fault.ANY, Fault.slow(Duration.ofSeconds(4))));
         CompletableFuture<?> call = stage.create("a");
-        stage.passSeconds(3);
+        stage.advanceSeconds(3);
         assertThat(outcome(call)).isEqualTo("open");
-        stage.passSeconds(2);
+        stage.advanceSeconds(2);
         assertThat(outcome(call)).isEqualTo("done");
     }
 
@@ -144,64 +144,64 @@ class FaultyClusterTest {
     void watchesCanBeLostAndExpire() {
         stage.watch(cluster);
         cluster.loseWatches();
-        stage.passSeconds(1);
+        stage.advanceSeconds(1);
         stage.watch(cluster);
         cluster.expireWatches();
-        stage.passSeconds(1);
+        stage.advanceSeconds(1);
 
-        assertThat(stage.heard).containsExactly("closed UNREACHABLE", "closed EXPIRED");
+        assertThat(stage.events).containsExactly("closed UNREACHABLE", "closed EXPIRED");
     }
 
     @Test
-    void aRefusedWatchIsClosed() {
-        cluster.begin(Fault.always(call -> call.verb().equals("watch"), Fault.forbidden()));
+    void aRejectedWatchIsClosed() {
+        cluster.start(Fault.always(call -> call.verb().equals("watch"), Fault.forbidden()));
         stage.watch(cluster);
-        stage.passSeconds(1);
+        stage.advanceSeconds(1);
 
-        assertThat(stage.heard).containsExactly("closed FORBIDDEN");
+        assertThat(stage.events).containsExactly("closed FORBIDDEN");
     }
 
     @Test
-    void aStalledWatchIsSilentAndThenCatchesUpInOrder() {
+    void aStalledWatchBuffersEventsAndThenDeliversThemInOrder() {
         stage.watch(cluster);
-        stage.passSeconds(1);
+        stage.advanceSeconds(1);
         cluster.stallWatches();
         stage.store("a");
         stage.store("b");
-        stage.passSeconds(5);
-        assertThat(stage.heard).isEmpty();
+        stage.advanceSeconds(5);
+        assertThat(stage.events).isEmpty();
         cluster.resumeWatches();
-        assertThat(stage.heard).containsExactly("ADDED a", "ADDED b");
+        assertThat(stage.events).containsExactly("ADDED a", "ADDED b");
     }
 
     @Test
     void repeatedEventsComeTwiceAndAfterNewerOnes() {
         cluster.repeatEvents(1);
         stage.watch(cluster);
-        stage.passSeconds(1);
+        stage.advanceSeconds(1);
         stage.store("a");
         stage.store("b");
-        stage.passSeconds(3);
+        stage.advanceSeconds(3);
 
-        assertThat(stage.heard).hasSize(4).startsWith("ADDED a", "ADDED b");
-        assertThat(stage.heard.subList(2, 4)).containsExactlyInAnyOrder("ADDED a", "ADDED b");
+        assertThat(stage.events).hasSize(4).startsWith("ADDED a", "ADDED b");
+        assertThat(stage.events.subList(2, 4)).containsExactlyInAnyOrder("ADDED a", "ADDED b");
     }
 
     @Test
-    void aClosedWatchHearsNothingMore() {
+    void aClosedWatchReceivesNoMoreEvents() {
         var watch = stage.watch(cluster);
-        stage.passSeconds(1);
+        stage.advanceSeconds(1);
         stage.store("a");
         watch.close();
-        stage.passSeconds(1);
+        stage.advanceSeconds(1);
 
-        assertThat(stage.heard).isEmpty();
+        assertThat(stage.events).isEmpty();
     }
 
     @Test
     void healEndsEverything() {
         cluster.down();
-        cluster.begin(Fault.always(Fault.ANY, Fault.conflict()));
+        cluster.start(Fault.always(Fault.ANY, Fault.conflict()));
         cluster.heal();
 
         assertThat(outcomeOfCreate("a")).isEqualTo("done");
@@ -214,10 +214,10 @@ class FaultyClusterTest {
     }
 
     @Test
-    void everyHitIsToldAndReadsAreNoWrites() {
+    void hitsAreReportedAndWriteFaultsIgnoreReads() {
         List<String> hits = new ArrayList<>();
-        cluster.onHit((call, effect) -> hits.add(call.doing()));
-        cluster.begin(Fault.always(Fault.WRITES, Fault.conflict()));
+        cluster.onHit((call, effect) -> hits.add(call.describe()));
+        cluster.start(Fault.always(Fault.WRITES, Fault.conflict()));
         cluster.get(Kind.CONFIG_MAP, NS, "a");
         stage.create("a");
 
@@ -232,11 +232,11 @@ class FaultyClusterTest {
 
     private static List<String> hitsOfARun() {
         Stage stage = new Stage();
-        stage.cluster.begin(Fault.always(Fault.ANY, Fault.conflict()).withProbability(0.5));
+        stage.cluster.start(Fault.always(Fault.ANY, Fault.conflict()).withProbability(0.5));
         List<String> outcomes = new ArrayList<>();
         for (int i = 0; i < 20; i++) {
             CompletableFuture<?> call = stage.create("c" + i);
-            stage.passSeconds(1);
+            stage.advanceSeconds(1);
             outcomes.add(outcome(call));
         }
         return outcomes;
@@ -244,7 +244,7 @@ class FaultyClusterTest {
 
     private String outcomeOfCreate(String name) {
         CompletableFuture<?> call = stage.create(name);
-        stage.pass(Duration.ofMillis(100));
+        stage.advance(Duration.ofMillis(100));
         return outcome(call);
     }
 }

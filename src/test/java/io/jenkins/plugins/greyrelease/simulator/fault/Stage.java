@@ -27,7 +27,7 @@ final class Stage {
     final ApiServer server = new ApiServer("gd9-a", time, new SplittableRandom(1));
     final FaultyCluster cluster = new FaultyCluster(
             new SimulatedClusterPort(server, time, new SplittableRandom(2)), time, new SplittableRandom(3));
-    final List<String> heard = new ArrayList<>();
+    final List<String> events = new ArrayList<>();
     int opened;
 
     /** The outcome of a call: {@code done}, the reason of its failure, or {@code open}. */
@@ -46,11 +46,11 @@ final class Stage {
         return create(cluster, name);
     }
 
-    void pass(Duration duration) {
+    void advance(Duration duration) {
         time.advance(duration);
     }
 
-    void passSeconds(int seconds) {
+    void advanceSeconds(int seconds) {
         time.advance(Duration.ofSeconds(seconds));
     }
 
@@ -76,17 +76,17 @@ final class Stage {
 
             @Override
             public void event(Type type, ConfigMap object) {
-                heard.add(type + " " + object.getMetadata().getName());
+                events.add(type + " " + object.getMetadata().getName());
             }
 
             @Override
             public void bookmark(String resourceVersion) {
-                heard.add("bookmark " + resourceVersion);
+                events.add("bookmark " + resourceVersion);
             }
 
             @Override
             public void closed(KubeException cause) {
-                heard.add("closed " + cause.reason());
+                events.add("closed " + cause.reason());
             }
         });
     }

@@ -37,7 +37,7 @@ class SimulatedGatewayTest {
         String yaml =
                 "{apiVersion: %s, kind: %s, metadata: {name: %s}, spec: %s}".formatted(apiVersion, kind, name, spec);
         cluster.apply(Manifests.parse("test.yaml", yaml, "shop"));
-        time.advance(SimulatedGateway.ROUTES);
+        time.advance(SimulatedGateway.ROUTE_DELAY);
     }
 
     private void virtualService(String destinations) {

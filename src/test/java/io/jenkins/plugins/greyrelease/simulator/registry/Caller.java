@@ -27,8 +27,8 @@ final class Caller {
     }
 
     Caller basic(String name, String secret) {
-        byte[] both = (name + ":" + secret).getBytes(StandardCharsets.UTF_8);
-        authorization = "Basic " + Base64.getEncoder().encodeToString(both);
+        byte[] credentials = (name + ":" + secret).getBytes(StandardCharsets.UTF_8);
+        authorization = "Basic " + Base64.getEncoder().encodeToString(credentials);
         return this;
     }
 
@@ -37,7 +37,7 @@ final class Caller {
         return this;
     }
 
-    Caller nobody() {
+    Caller anonymous() {
         authorization = null;
         return this;
     }

@@ -29,16 +29,16 @@ class StandInRegistryTest {
     private final Caller caller = new Caller(time, net, gz).basic("robot$release", "s3cret");
 
     @Test
-    void sendsAStrangerToTheTokenServiceAndTakesItsToken() {
+    void challengesAnonymousRequestAndAcceptsIssuedToken() {
         gz.put("shop/cart", "1", SampleImage.of("cart", 100));
 
-        HttpResponse<String> stranger = caller.nobody().get("/v2/shop/cart/manifests/1");
+        HttpResponse<String> anonymous = caller.anonymous().get("/v2/shop/cart/manifests/1");
         HttpResponse<String> token = caller.basic("robot$read", "r3ad")
                 .get("/service/token?service=harbor-registry&scope=repository:shop/cart:pull,push");
         String bearer = token.body().replaceFirst(".*\"token\":\"([^\"]+)\".*", "$1");
 
-        assertThat(stranger.statusCode()).isEqualTo(401);
-        assertThat(stranger.headers().firstValue("WWW-Authenticate"))
+        assertThat(anonymous.statusCode()).isEqualTo(401);
+        assertThat(anonymous.headers().firstValue("WWW-Authenticate"))
                 .contains("Bearer realm=\"https://gz.example/service/token\",service=\"harbor-registry\","
                         + "scope=\"repository:shop/cart:pull\"");
         assertThat(caller.bearer(bearer).get("/v2/shop/cart/manifests/1").statusCode())
@@ -49,7 +49,7 @@ class StandInRegistryTest {
     }
 
     @Test
-    void forgetsTokensAndThenAsksForBasicAsHarborDoes() {
+    void expiredTokenGetsBasicChallengeAsInHarbor() {
         gz.put("shop/cart", "1", SampleImage.of("cart", 100));
         gz.faults().tokenLife(Duration.ofHours(1));
         String token = caller.get("/service/token?scope=repository:shop/cart:pull")
@@ -60,47 +60,47 @@ class StandInRegistryTest {
         time.advance(Duration.ofMinutes(59));
         assertThat(caller.get("/v2/shop/cart/tags/list").statusCode()).isEqualTo(200);
         time.advance(Duration.ofMinutes(1));
-        HttpResponse<String> late = caller.get("/v2/shop/cart/tags/list");
+        HttpResponse<String> expired = caller.get("/v2/shop/cart/tags/list");
 
-        assertThat(late.statusCode()).isEqualTo(401);
-        assertThat(late.headers().firstValue("WWW-Authenticate")).contains("Basic realm=\"harbor\"");
+        assertThat(expired.statusCode()).isEqualTo(401);
+        assertThat(expired.headers().firstValue("WWW-Authenticate")).contains("Basic realm=\"harbor\"");
     }
 
     @Test
-    void takesABlobInPiecesAndKnowsWhereItIs() {
+    void acceptsChunkedUploadAndReportsOffset() {
         String digest = ContentDigests.digest("onetwo".getBytes(StandardCharsets.UTF_8));
 
-        HttpResponse<String> begun = caller.send("POST", "/v2/shop/cart/blobs/uploads/", "");
-        HttpResponse<String> one = caller.send("PATCH", location(begun), "one", "Content-Range", "0-2");
+        HttpResponse<String> started = caller.send("POST", "/v2/shop/cart/blobs/uploads/", "");
+        HttpResponse<String> one = caller.send("PATCH", location(started), "one", "Content-Range", "0-2");
         HttpResponse<String> wrong = caller.send("PATCH", location(one), "two", "Content-Range", "5-7");
-        HttpResponse<String> asked = caller.get(location(wrong));
-        HttpResponse<String> two = caller.send("PATCH", location(asked), "two", "Content-Range", "3-5");
+        HttpResponse<String> uploadStatus = caller.get(location(wrong));
+        HttpResponse<String> two = caller.send("PATCH", location(uploadStatus), "two", "Content-Range", "3-5");
         HttpResponse<String> end = caller.send("PUT", location(two) + "&digest=" + digest, "");
 
-        assertThat(List.of(begun.statusCode(), one.statusCode(), wrong.statusCode(), asked.statusCode()))
+        assertThat(List.of(started.statusCode(), one.statusCode(), wrong.statusCode(), uploadStatus.statusCode()))
                 .containsExactly(202, 202, 416, 204);
-        assertThat(asked.headers().firstValue("Range")).contains("0-2");
+        assertThat(uploadStatus.headers().firstValue("Range")).contains("0-2");
         assertThat(end.statusCode()).isEqualTo(201);
         assertThat(caller.get("/v2/shop/cart/blobs/" + digest).body()).isEqualTo("onetwo");
         assertThat(net.traffic().on("test", "gz").up()).isEqualTo(6);
     }
 
     @Test
-    void refusesALocationThatWasMadeUpAndADigestThatIsWrong() {
-        HttpResponse<String> begun = caller.send("POST", "/v2/shop/cart/blobs/uploads/", "");
-        String madeUp = location(begun).replaceFirst("\\?.*", "");
+    void rejectsModifiedUploadLocationAndWrongDigest() {
+        HttpResponse<String> started = caller.send("POST", "/v2/shop/cart/blobs/uploads/", "");
+        String withoutState = location(started).replaceFirst("\\?.*", "");
 
-        assertThat(caller.send("PATCH", madeUp, "x").statusCode()).isEqualTo(400);
-        assertThat(caller.send("PUT", location(begun) + "&digest=sha256:00", "x")
+        assertThat(caller.send("PATCH", withoutState, "x").statusCode()).isEqualTo(400);
+        assertThat(caller.send("PUT", location(started) + "&digest=sha256:00", "x")
                         .body())
                 .contains("DIGEST_INVALID");
     }
 
     @Test
-    void cutsAPieceInTheMiddleAndKeepsTheFirstHalf() {
+    void interruptedChunkKeepsItsFirstHalf() {
         gz.faults().cutUpload(1, false);
-        HttpResponse<String> begun = caller.send("POST", "/v2/shop/cart/blobs/uploads/", "");
-        HttpResponse<String> one = caller.send("PATCH", location(begun), "aaaa");
+        HttpResponse<String> started = caller.send("POST", "/v2/shop/cart/blobs/uploads/", "");
+        HttpResponse<String> one = caller.send("PATCH", location(started), "aaaa");
 
         assertThatThrownBy(() -> caller.send("PATCH", location(one), "bbbb")).hasCauseInstanceOf(IOException.class);
 
@@ -108,7 +108,7 @@ class StandInRegistryTest {
     }
 
     @Test
-    void mountsABlobOfAnotherRepositoryUnlessItIsToldNotTo() {
+    void mountsBlobFromAnotherRepositoryUnlessMountsAreDisabled() {
         SampleImage image = SampleImage.of("cart", 100);
         gz.put("shop/cart", "1", image);
         String digest = ContentDigests.digest(image.blobs().get(1));
@@ -125,7 +125,7 @@ class StandInRegistryTest {
     }
 
     @Test
-    void takesAManifestOnlyWithAllThatItNames() {
+    void rejectsIndexWithMissingChildManifest() {
         SampleImage image = SampleImage.index("cart", List.of("amd64", "arm64"), 10);
         gz.put("shop/cart", "1", image);
         SampleImage.Part index = image.manifests().get(2);
@@ -142,7 +142,7 @@ class StandInRegistryTest {
     }
 
     @Test
-    void pagesTagsByLink() {
+    void paginatesTagsWithLinkHeader() {
         List.of("a", "b", "c").forEach(tag -> gz.put("shop/cart", tag, SampleImage.of("cart", 1)));
 
         HttpResponse<String> first = caller.get("/v2/shop/cart/tags/list?n=2");
@@ -153,19 +153,19 @@ class StandInRegistryTest {
     }
 
     @Test
-    void refusesWhatIsMoreThanTheProjectMayHold() {
+    void rejectsBlobThatExceedsProjectQuota() {
         gz.faults().quota("shop", 5);
-        HttpResponse<String> begun = caller.send("POST", "/v2/shop/cart/blobs/uploads/", "");
+        HttpResponse<String> started = caller.send("POST", "/v2/shop/cart/blobs/uploads/", "");
         String digest = ContentDigests.digest("123456".getBytes(StandardCharsets.UTF_8));
 
-        HttpResponse<String> end = caller.send("PUT", location(begun) + "&digest=" + digest, "123456");
+        HttpResponse<String> end = caller.send("PUT", location(started) + "&digest=" + digest, "123456");
 
         assertThat(end.statusCode()).isEqualTo(403);
         assertThat(end.body()).contains("DENIED", "will exceed the configured upper limit of 5 B");
     }
 
     @Test
-    void isDownOrBusyWhenToldTo() {
+    void injectsRateLimitOutageAndBodyLimit() {
         gz.faults().refuse(1, 429, Optional.of(Duration.ofSeconds(7)));
         assertThat(caller.get("/v2/").headers().firstValue("Retry-After")).contains("7");
         gz.faults().down(true);
@@ -175,7 +175,7 @@ class StandInRegistryTest {
     }
 
     @Test
-    void takesAsLongAsItsLinkIsSlowAndEndsInTime() {
+    void transferTimeFollowsLinkSpeedAndTimeoutApplies() {
         SampleImage image = SampleImage.of("cart", 1_000_000);
         gz.put("shop/cart", "1", image);
         net.speed("test", "gz", new Speed(Duration.ofSeconds(1), 100_000));
@@ -189,14 +189,14 @@ class StandInRegistryTest {
 
         assertThat(body).isEqualTo(image.blobs().get(1));
         assertThat(time.elapsed()).isBetween(Duration.ofSeconds(10), Duration.ofSeconds(12));
-        HttpRequest hasty =
+        HttpRequest shortTimeout =
                 HttpRequest.newBuilder(blob).timeout(Duration.ofMillis(900)).build();
-        assertThatThrownBy(() -> caller.await(net.client("test").sendAsync(hasty, BodyHandlers.discarding())))
+        assertThatThrownBy(() -> caller.await(net.client("test").sendAsync(shortTimeout, BodyHandlers.discarding())))
                 .hasMessageContaining("timed out");
     }
 
     @Test
-    void servesTheSameOverLoopback() throws Exception {
+    void servesManifestsOverLoopbackHttp() throws Exception {
         try (ServedRegistries served = new ServedRegistries(net)) {
             StandInRegistry local = served.add("local").open();
             SampleImage image = SampleImage.of("cart", 50_000);
@@ -216,7 +216,7 @@ class StandInRegistryTest {
     }
 
     @Test
-    void makesTheSameImageFromTheSameSeed() {
+    void sameSeedProducesSameImage() {
         assertThat(SampleImage.of("cart 1", 10).digest())
                 .isEqualTo(SampleImage.of("cart 1", 10).digest())
                 .isNotEqualTo(SampleImage.of("cart 2", 10).digest());

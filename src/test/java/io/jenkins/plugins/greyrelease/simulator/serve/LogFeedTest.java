@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class LogFeedTest {
     /** Without response headers the client times out, and {@code logGate} fails for a quiet app. */
     @Test
-    void aLogWithoutLinesIsAnswered() {
+    void emptyLogSendsResponseHeaders() {
         VirtualTime time = new VirtualTime();
         SimulatedCluster cluster = FakeHost.clusters(time, "shop/cart").fleet().cluster("a");
         time.advance(Duration.ofMinutes(1));
@@ -33,7 +33,7 @@ class LogFeedTest {
         Queue<String> calls = new ConcurrentLinkedQueue<>();
 
         try (Served served = new Served(List.of(cluster), time, 1)) {
-            Watch log = served.patientClient()
+            Watch log = served.clientWithLongTimeouts()
                     .fleet()
                     .members()
                     .get(0)

@@ -29,7 +29,7 @@ class ProtobufReviewTest {
     }
 
     @Test
-    void isReadAsJson() throws Exception {
+    void convertsProtobufToJson() throws Exception {
         byte[] spec = field(2, field(1, text(1, "shop"), text(2, "list"), text(3, "apps"), text(5, "deployments")));
         ByteArrayOutputStream body = new ByteArrayOutputStream();
         body.writeBytes(new byte[] {'k', '8', 's', 0});
@@ -42,7 +42,7 @@ class ProtobufReviewTest {
     }
 
     @Test
-    void whatIsCutOffOrSomethingElseIsRefused() {
+    void rejectsTruncatedOrNonProtobufBody() {
         assertThatThrownBy(() -> ProtobufReview.json("{}".getBytes(StandardCharsets.UTF_8)))
                 .isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> ProtobufReview.json(new byte[] {'k', '8', 's', 0, 2 << 3 | 2, 100, 1}))

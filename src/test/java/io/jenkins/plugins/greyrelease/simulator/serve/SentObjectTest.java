@@ -18,7 +18,7 @@ class SentObjectTest {
     private final List<String> warnings = new ArrayList<>();
 
     @Test
-    void strictlyTheyAreRefused() {
+    void strictValidationRejectsUnknownAndDuplicateFields() {
         assertThatThrownBy(() -> sent("Strict").as(Kind.DEPLOYMENT))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("Deployment in version \"v1\" cannot be handled as a Deployment: strict decoding error:"
@@ -26,7 +26,7 @@ class SentObjectTest {
     }
 
     @Test
-    void otherwiseThereIsAWarningAndTheLastOneCounts() {
+    void defaultValidationWarnsAndLastDuplicateWins() {
         assertThat(sent(null).as(Kind.DEPLOYMENT).getSpec().getReplicas()).isEqualTo(2);
         assertThat(warnings)
                 .containsExactly(
@@ -35,7 +35,7 @@ class SentObjectTest {
     }
 
     @Test
-    void orNothingIsSaid() {
+    void ignoreValidationProducesNoWarnings() {
         assertThat(sent("Ignore").as(Kind.DEPLOYMENT)).isNotNull();
         assertThat(warnings).isEmpty();
     }

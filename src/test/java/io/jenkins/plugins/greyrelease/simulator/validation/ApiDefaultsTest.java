@@ -33,7 +33,7 @@ class ApiDefaultsTest {
     private final ApiServer server = new Given().server;
 
     @Test
-    void aDeploymentRollsByAQuarterAndKeepsTenRevisions() {
+    void deploymentDefaultsTo25PercentRollingUpdateAndTenRevisions() {
         Deployment bare = new DeploymentBuilder(deployment("cart"))
                 .editSpec()
                 .withReplicas(null)
@@ -50,8 +50,8 @@ class ApiDefaultsTest {
     }
 
     @Test
-    void whatIsSaidStays() {
-        Deployment said = new DeploymentBuilder(deployment("cart"))
+    void explicitValuesAreNotDefaulted() {
+        Deployment explicit = new DeploymentBuilder(deployment("cart"))
                 .editSpec()
                 .withProgressDeadlineSeconds(60)
                 .withNewStrategy()
@@ -61,7 +61,7 @@ class ApiDefaultsTest {
                 .endStrategy()
                 .endSpec()
                 .build();
-        DeploymentSpec spec = server.create(WHO, Kind.DEPLOYMENT, said).getSpec();
+        DeploymentSpec spec = server.create(WHO, Kind.DEPLOYMENT, explicit).getSpec();
 
         assertThat(spec.getProgressDeadlineSeconds()).isEqualTo(60);
         assertThat(spec.getStrategy().getRollingUpdate().getMaxUnavailable()).isEqualTo(new IntOrString(0));
@@ -69,7 +69,7 @@ class ApiDefaultsTest {
     }
 
     @Test
-    void aTemplateIsFilledLikeAPod() {
+    void templateGetsPodDefaultsExceptTolerations() {
         PodSpec spec = server.create(WHO, Kind.DEPLOYMENT, deployment("cart"))
                 .getSpec()
                 .getTemplate()
@@ -84,7 +84,7 @@ class ApiDefaultsTest {
     }
 
     @Test
-    void aCompleteObjectComesBackAsItIs() {
+    void completeObjectIsReturnedUnchanged() {
         Deployment complete = server.create(WHO, Kind.DEPLOYMENT, deployment("cart"));
 
         assertThat(ApiDefaults.of(complete)).isSameAs(complete);
@@ -97,7 +97,7 @@ class ApiDefaultsTest {
         "registry.example:5000/cart, Always",
         "cart@sha256:0123, IfNotPresent"
     })
-    void anImageIsPulledAlwaysOnlyIfItsTagIsLatest(String image, String policy) {
+    void pullPolicyDefaultsToAlwaysOnlyForLatestTag(String image, String policy) {
         Pod pod = new PodBuilder(pod("a"))
                 .editSpec()
                 .editFirstContainer()
@@ -111,7 +111,7 @@ class ApiDefaultsTest {
     }
 
     @Test
-    void aProbeAsksEveryTenSecondsAndGivesUpAfterThree() {
+    void probeDefaultsToTenSecondPeriodAndThreeFailures() {
         Pod pod = new PodBuilder(pod("a"))
                 .editSpec()
                 .editFirstContainer()
@@ -133,7 +133,7 @@ class ApiDefaultsTest {
     }
 
     @Test
-    void aPodIsPendingRequestsItsLimitsAndToleratesALostNodeForFiveMinutes() {
+    void newPodIsPendingWithDefaultRequestsAndTolerations() {
         Pod limited = new PodBuilder(pod("a"))
                 .editSpec()
                 .editFirstContainer()
@@ -143,11 +143,11 @@ class ApiDefaultsTest {
                 .endContainer()
                 .endSpec()
                 .build();
-        Pod made = server.create(WHO, Kind.POD, limited);
+        Pod created = server.create(WHO, Kind.POD, limited);
 
-        assertThat(made.getStatus().getPhase()).isEqualTo("Pending");
-        assertThat(container(made).getResources().getRequests()).containsEntry("cpu", new Quantity("500m"));
-        assertThat(made.getSpec().getTolerations())
+        assertThat(created.getStatus().getPhase()).isEqualTo("Pending");
+        assertThat(container(created).getResources().getRequests()).containsEntry("cpu", new Quantity("500m"));
+        assertThat(created.getSpec().getTolerations())
                 .extracting(Toleration::getKey, Toleration::getTolerationSeconds)
                 .containsExactly(
                         org.assertj.core.groups.Tuple.tuple("node.kubernetes.io/not-ready", 300L),
@@ -155,7 +155,7 @@ class ApiDefaultsTest {
     }
 
     @Test
-    void aServiceIsInternalAndTargetsItsPort() {
+    void serviceDefaultsToClusterIpAndSameTargetPort() {
         Service service = server.create(
                 WHO,
                 Kind.SERVICE,
@@ -177,7 +177,7 @@ class ApiDefaultsTest {
     }
 
     @Test
-    void anAutoscalerKeepsOnePodAndItsAbsentBehaviorStaysAbsent() {
+    void hpaDefaultsToOneReplicaAndNoBehavior() {
         HorizontalPodAutoscalerSpec spec =
                 server.create(WHO, Kind.HPA, autoscaler().build()).getSpec();
 
@@ -188,8 +188,8 @@ class ApiDefaultsTest {
     }
 
     @Test
-    void aHalfWrittenBehaviorIsFilledUp() {
-        HorizontalPodAutoscaler half = autoscaler()
+    void partialHpaBehaviorGetsDefaults() {
+        HorizontalPodAutoscaler partial = autoscaler()
                 .editSpec()
                 .withNewBehavior()
                 .withNewScaleUp()
@@ -198,7 +198,7 @@ class ApiDefaultsTest {
                 .endBehavior()
                 .endSpec()
                 .build();
-        var behavior = server.create(WHO, Kind.HPA, half).getSpec().getBehavior();
+        var behavior = server.create(WHO, Kind.HPA, partial).getSpec().getBehavior();
 
         assertThat(behavior.getScaleUp().getSelectPolicy()).isEqualTo("Disabled");
         assertThat(behavior.getScaleUp().getPolicies()).hasSize(2);

@@ -23,7 +23,7 @@ class PodRulesTest {
     private final ApiServer server = new Given().server;
 
     @BeforeEach
-    void aDeployment() {
+    void createDeployment() {
         server.create(WHO, Kind.DEPLOYMENT, Given.deployment("cart"));
     }
 
@@ -44,8 +44,8 @@ class PodRulesTest {
         "initContainers":[{"name":"server","image":"x"}]                       | initContainers[0].name: Duplicate value: "server"
         "initContainers":[{"name":"i","image":"x","readinessProbe":{"exec":{"command":["x"]}}}] | initContainers[0].readinessProbe: Forbidden: may not be set for init containers without restartPolicy=Always
         """)
-    void aPodSpecIsRefused(String spec, String words) {
-        assertThat(refused("{" + spec + "}")).contains(words);
+    void invalidPodSpecIsRejected(String spec, String expectedMessage) {
+        assertThat(rejectionMessage("{" + spec + "}")).contains(expectedMessage);
     }
 
     @ParameterizedTest
@@ -69,10 +69,10 @@ class PodRulesTest {
         "resources":{"requests":{"nvidia.com/gpu":"1"}}             | resources.limits: Required value: Limit must be set for non overcommitable resources
         "imagePullPolicy":"always"                                  | imagePullPolicy: Unsupported value: "always": supported values: "Always", "IfNotPresent", "Never"
         """)
-    void aContainerIsRefused(String fields, String words) {
-        assertThat(refused("{\"containers\":[{\"name\":\"server\"," + fields + "}]}"))
+    void invalidContainerIsRejected(String fields, String expectedMessage) {
+        assertThat(rejectionMessage("{\"containers\":[{\"name\":\"server\"," + fields + "}]}"))
                 .contains("spec.template.spec.containers[0]")
-                .contains(words);
+                .contains(expectedMessage);
     }
 
     @ParameterizedTest
@@ -87,18 +87,18 @@ class PodRulesTest {
                 "{\"initContainers\":[{\"name\":\"i\",\"image\":\"x\",\"restartPolicy\":\"Always\","
                         + "\"readinessProbe\":{\"grpc\":{\"port\":9}}}]}"
             })
-    void whatAClusterTakesIsTaken(String spec) {
+    void specThatRealClusterAcceptsIsAccepted(String spec) {
         assertThat(patched(spec)).isNotNull();
     }
 
     @Test
-    void aVolumeWithoutATypeIsAnEmptyFolder() {
+    void volumeWithoutTypeDefaultsToEmptyDir() {
         PodSpec spec = patched("{\"volumes\":[{\"name\":\"v\"}]}");
 
         assertThat(spec.getVolumes().get(0).getEmptyDir()).isNotNull();
     }
 
-    private String refused(String spec) {
+    private String rejectionMessage(String spec) {
         KubeException refusal = refusal(() -> patched(spec));
         assertThat(refusal).as(spec).isNotNull();
         assertThat(refusal.status()).isEqualTo(422);

@@ -34,7 +34,7 @@ class ValidationTest {
     @ParameterizedTest
     @ValueSource(strings = {"Cart", "cart_1", "-cart", "cart.", "wägen"})
     void namesAreDnsSubdomains(String name) {
-        assertThat(refusedWith(deployment(name), Kind.DEPLOYMENT)).contains("metadata.name: Invalid value");
+        assertThat(rejectionMessage(deployment(name), Kind.DEPLOYMENT)).contains("metadata.name: Invalid value");
     }
 
     @Test
@@ -42,16 +42,16 @@ class ValidationTest {
         Deployment longest = labelled(renamed("a".repeat(253)), "team", "x".repeat(63));
         assertThat(server.create(WHO, Kind.DEPLOYMENT, longest)).isNotNull();
 
-        assertThat(refusedWith(renamed("a".repeat(254)), Kind.DEPLOYMENT)).contains("metadata.name");
-        assertThat(refusedWith(labelled(deployment("cart"), "team", "x".repeat(64)), Kind.DEPLOYMENT))
+        assertThat(rejectionMessage(renamed("a".repeat(254)), Kind.DEPLOYMENT)).contains("metadata.name");
+        assertThat(rejectionMessage(labelled(deployment("cart"), "team", "x".repeat(64)), Kind.DEPLOYMENT))
                 .contains("metadata.labels");
-        assertThat(refusedWith(labelled(deployment("cart"), "a/b/c", "x"), Kind.DEPLOYMENT))
+        assertThat(rejectionMessage(labelled(deployment("cart"), "a/b/c", "x"), Kind.DEPLOYMENT))
                 .contains("a qualified name is expected");
     }
 
     @Test
     void theSelectorMustMatchTheTemplate() {
-        Deployment astray = new DeploymentBuilder(deployment("cart"))
+        Deployment mismatched = new DeploymentBuilder(deployment("cart"))
                 .editSpec()
                 .editTemplate()
                 .editMetadata()
@@ -61,11 +61,12 @@ class ValidationTest {
                 .endSpec()
                 .build();
 
-        assertThat(refusedWith(astray, Kind.DEPLOYMENT)).contains("`selector` does not match template `labels`");
+        assertThat(rejectionMessage(mismatched, Kind.DEPLOYMENT))
+                .contains("`selector` does not match template `labels`");
     }
 
     @Test
-    void theSelectorNeverChanges() {
+    void selectorIsImmutable() {
         server.create(WHO, Kind.DEPLOYMENT, deployment("cart"));
         Deployment other = new DeploymentBuilder(deployment("cart"))
                 .editSpec()
@@ -86,7 +87,7 @@ class ValidationTest {
     }
 
     @Test
-    void everythingThatIsWrongIsSaidAtOnce() {
+    void allErrorsAreReportedTogether() {
         Deployment wrong = new DeploymentBuilder(deployment("cart"))
                 .editSpec()
                 .withReplicas(-1)
@@ -105,7 +106,7 @@ class ValidationTest {
                 .endSpec()
                 .build();
 
-        assertThat(refusedWith(wrong, Kind.DEPLOYMENT))
+        assertThat(rejectionMessage(wrong, Kind.DEPLOYMENT))
                 .contains("spec.replicas: Invalid value: -1: must be greater than or equal to 0")
                 .contains("spec.progressDeadlineSeconds: Invalid value: 600: must be greater than minReadySeconds")
                 .contains("spec.strategy.type: Unsupported value: \"Sideways\"")
@@ -114,7 +115,7 @@ class ValidationTest {
     }
 
     @Test
-    void aRollThatMayNeitherSurgeNorLackIsRefused() {
+    void zeroMaxSurgeWithZeroMaxUnavailableIsRejected() {
         Deployment stuck = new DeploymentBuilder(deployment("cart"))
                 .editSpec()
                 .withNewStrategy()
@@ -126,13 +127,13 @@ class ValidationTest {
                 .endSpec()
                 .build();
 
-        assertThat(refusedWith(stuck, Kind.DEPLOYMENT)).contains("may not be 0 when `maxSurge` is 0");
+        assertThat(rejectionMessage(stuck, Kind.DEPLOYMENT)).contains("may not be 0 when `maxSurge` is 0");
     }
 
     @Test
-    void ofAPodOnlyImagesChangeAndOnlyABindingGivesItANode() {
-        Pod made = server.create(WHO, Kind.POD, Given.pod("a"));
-        assertThat(refusal(() -> server.update(WHO, Kind.POD, onNode(made, "node-1"))))
+    void podUpdateMayChangeImageButOnlyBindingSetsNode() {
+        Pod created = server.create(WHO, Kind.POD, Given.pod("a"));
+        assertThat(refusal(() -> server.update(WHO, Kind.POD, onNode(created, "node-1"))))
                 .hasMessageContaining("pod updates may not change fields other than");
         Pod bound = server.bind(WHO, "shop", "a", "node-1");
         assertThat(bound.getSpec().getNodeName()).isEqualTo("node-1");
@@ -152,7 +153,7 @@ class ValidationTest {
     }
 
     @Test
-    void aRequestAboveItsLimitIsRefused() {
+    void requestAboveLimitIsRejected() {
         Pod greedy = new PodBuilder(Given.pod("a"))
                 .editSpec()
                 .editFirstContainer()
@@ -164,7 +165,7 @@ class ValidationTest {
                 .endSpec()
                 .build();
 
-        assertThat(refusedWith(greedy, Kind.POD)).contains("must be less than or equal to cpu limit of 1500m");
+        assertThat(rejectionMessage(greedy, Kind.POD)).contains("must be less than or equal to cpu limit of 1500m");
     }
 
     @Test
@@ -178,13 +179,14 @@ class ValidationTest {
                 .withMaxReplicas(2)
                 .withNewScaleTargetRef("apps/v1", "Deployment", "cart")
                 .endSpec();
-        assertThat(refusedWith(hpa.build(), Kind.HPA)).contains("must be greater than or equal to `minReplicas`");
-        assertThat(refusedWith(hpa.editSpec().withScaleTargetRef(null).endSpec().build(), Kind.HPA))
+        assertThat(rejectionMessage(hpa.build(), Kind.HPA)).contains("must be greater than or equal to `minReplicas`");
+        assertThat(rejectionMessage(
+                        hpa.editSpec().withScaleTargetRef(null).endSpec().build(), Kind.HPA))
                 .contains("spec.scaleTargetRef: Required value");
     }
 
     @Test
-    void aBudgetSaysOneOfBothAndIsUpdatedWithItsVersionOnly() {
+    void pdbRejectsBothBoundsAndUpdateWithoutResourceVersion() {
         var budget = new PodDisruptionBudgetBuilder()
                 .withNewMetadata()
                 .withName("cart")
@@ -208,11 +210,11 @@ class ValidationTest {
                 .withMinAvailable(new IntOrString(1))
                 .endSpec()
                 .build();
-        assertThat(refusedWith(both, Kind.PDB)).contains("minAvailable and maxUnavailable cannot be both set");
+        assertThat(rejectionMessage(both, Kind.PDB)).contains("minAvailable and maxUnavailable cannot be both set");
     }
 
     @Test
-    void unknownNamespacesAreRefusedIfTheClusterKnowsItsOwn() {
+    void unknownNamespaceIsRejectedIfNamespacesAreConfigured() {
         server.namespaces(Set.of("web"));
 
         KubeException refusal = refusal(() -> server.create(WHO, Kind.DEPLOYMENT, deployment("cart")));
@@ -221,7 +223,7 @@ class ValidationTest {
     }
 
     @Test
-    void aWebhookMayChangeAndRefuse() {
+    void webhookCanMutateAndDeny() {
         server.webhook((who, before, after) -> {
             if (after.getMetadata().getName().equals("bad")) {
                 throw new AdmissionWebhook.Denied("no bad names");
@@ -229,14 +231,14 @@ class ValidationTest {
             return labelled((Deployment) after, "injected", "yes");
         });
 
-        Deployment made = server.create(WHO, Kind.DEPLOYMENT, deployment("cart"));
-        assertThat(made.getMetadata().getLabels()).containsEntry("injected", "yes");
+        Deployment created = server.create(WHO, Kind.DEPLOYMENT, deployment("cart"));
+        assertThat(created.getMetadata().getLabels()).containsEntry("injected", "yes");
         KubeException refusal = refusal(() -> server.create(WHO, Kind.DEPLOYMENT, deployment("bad")));
         assertThat(refusal.reason()).isEqualTo(Reason.FORBIDDEN);
         assertThat(refusal).hasMessageContaining("admission webhook denied the request: no bad names");
     }
 
-    private <T extends HasMetadata> String refusedWith(T object, Kind<T> kind) {
+    private <T extends HasMetadata> String rejectionMessage(T object, Kind<T> kind) {
         KubeException refusal = refusal(() -> server.create(WHO, kind, object));
         assertThat(refusal.reason()).isEqualTo(Reason.INVALID);
         assertThat(refusal.status()).isEqualTo(422);

@@ -34,18 +34,18 @@ class ApprovalRunTest {
     }
 
     @Test
-    void eachVoteIsAQuestionOfItsOwnThatSaysWhatItIsAbout() {
+    void eachVoteHasItsOwnPromptThatNamesTheSubject() {
         ApprovalRun run = host.run(TWO);
         CompletableFuture<StepOutcome> end = run.start();
-        run.vote(host.says("alice", true));
-        run.vote(host.says("bob", true));
+        run.vote(host.voteBy("alice", true));
+        run.vote(host.voteBy("bob", true));
 
-        assertThat(host.asked)
+        assertThat(host.prompts)
                 .extracting(VoteRequest::message)
                 .containsExactly(
                         "Go on? (vote 1 of 2)\nbatch 1/3 of cart in gd9-a, image cart@sha256:1, plan a1b2c3",
                         "Go on? (vote 2 of 2)\nbatch 1/3 of cart in gd9-a, image cart@sha256:1, plan a1b2c3");
-        assertThat(host.asked).extracting(VoteRequest::number).isSorted().doesNotHaveDuplicates();
+        assertThat(host.prompts).extracting(VoteRequest::number).isSorted().doesNotHaveDuplicates();
         assertThat(host.open).isNull();
         assertThat(outcome(end).status()).isEqualTo(Status.SUCCESS);
         assertThat(outcome(end).result())
@@ -62,28 +62,28 @@ class ApprovalRunTest {
     }
 
     @Test
-    void theQuestionSaysWhyOneMoreHasToSayYes() {
+    void promptExplainsExtraVoteForUnknownAuthors() {
         host.people.unknownAuthors.add("which commit runs now is not known");
         host.run(TWO).start();
 
-        String why =
+        String reason =
                 "one more person than the quorum of 2 has to say yes, since not all authors are known: which commit"
                         + " runs now is not known";
-        assertThat(host.asked)
+        assertThat(host.prompts)
                 .extracting(VoteRequest::message)
-                .containsExactly(
-                        "Go on? (vote 1 of 3)\nbatch 1/3 of cart in gd9-a, image cart@sha256:1, plan a1b2c3\n" + why);
-        assertThat(host.log).last().isEqualTo(why);
+                .containsExactly("Go on? (vote 1 of 3)\nbatch 1/3 of cart in gd9-a, image cart@sha256:1, plan a1b2c3\n"
+                        + reason);
+        assertThat(host.log).last().isEqualTo(reason);
     }
 
     @Test
-    void theShortQuestionDoesNotWaitForWhoTheAuthorsAre() {
+    void shortPromptSkipsAuthorLookup() {
         host.people.unknownAuthors.add("which commit runs now is not known");
         ApprovalRun run = host.run(TWO);
 
-        assertThat(run.inShort().message())
+        assertThat(run.briefRequest().message())
                 .isEqualTo("Go on? (vote 1 of 2)\nbatch 1/3 of cart in gd9-a, image cart@sha256:1, plan a1b2c3");
-        assertThat(host.asked).isEmpty();
+        assertThat(host.prompts).isEmpty();
     }
 
     @Test
@@ -92,14 +92,14 @@ class ApprovalRunTest {
         host.people.group("ops", "dave").involved.put("dave", "started the run");
         ApprovalRun run = host.run(TWO);
         CompletableFuture<StepOutcome> end = run.start();
-        run.vote(host.says("dave", true));
-        run.vote(host.says("alice", true));
+        run.vote(host.voteBy("dave", true));
+        run.vote(host.voteBy("alice", true));
 
         assertThat(end).isNotDone();
         assertThat(host.log)
                 .contains("dave said yes (page), which does not count: dave started the run, and duties are"
                         + " separate");
-        run.vote(host.says("bob", true));
+        run.vote(host.voteBy("bob", true));
         assertThat(outcome(end).status()).isEqualTo(Status.SUCCESS);
     }
 
@@ -108,13 +108,13 @@ class ApprovalRunTest {
     void aSecondClickIsNoSecondVote() {
         ApprovalRun run = host.run(TWO);
         CompletableFuture<StepOutcome> end = run.start();
-        Vote click = host.says("alice", true);
+        Vote click = host.voteBy("alice", true);
         run.vote(click);
         run.vote(click);
-        run.vote(host.says("ALICE", true));
+        run.vote(host.voteBy("ALICE", true));
 
         assertThat(end).isNotDone();
-        assertThat(run.approval().words()).isEqualTo("1 of 2");
+        assertThat(run.approval().describe()).isEqualTo("1 of 2");
     }
 
     @Test
@@ -123,14 +123,14 @@ class ApprovalRunTest {
         ApprovalRun run = host.run(TWO);
         CompletableFuture<StepOutcome> end = run.start();
         host.people.groups.remove("alice");
-        run.vote(host.says("alice", true));
-        assertThat(run.approval().words()).isEqualTo("0 of 2");
-        run.vote(host.says("bob", true));
+        run.vote(host.voteBy("alice", true));
+        assertThat(run.approval().describe()).isEqualTo("0 of 2");
+        run.vote(host.voteBy("bob", true));
         host.people.groups.remove("bob");
-        run.vote(host.says("carol", true));
+        run.vote(host.voteBy("carol", true));
 
         assertThat(end).isNotDone();
-        assertThat(run.approval().words()).isEqualTo("1 of 2");
+        assertThat(run.approval().describe()).isEqualTo("1 of 2");
         assertThat(host.log).contains("the vote of bob does not count any more: bob is not among the approvers");
     }
 
@@ -145,7 +145,7 @@ class ApprovalRunTest {
             CyclicBarrier together = new CyclicBarrier(2);
             List<Thread> voters = new ArrayList<>();
             for (String person : List.of("alice", "bob")) {
-                Vote vote = both.says(person, true);
+                Vote vote = both.voteBy(person, true);
                 Thread voter = new Thread(() -> {
                     try {
                         together.await();
@@ -161,7 +161,7 @@ class ApprovalRunTest {
                 voter.join();
             }
             assertThat(outcome(end).status()).isEqualTo(Status.SUCCESS);
-            assertThat(ApprovalJson.read(both.kept)).isEqualTo(run.approval());
+            assertThat(ApprovalJson.read(both.stored)).isEqualTo(run.approval());
             assertThat(run.approval().casts())
                     .extracting(RecordedVote::vote)
                     .extracting(Vote::person)
@@ -180,8 +180,8 @@ class ApprovalRunTest {
             Desk at = new Desk(time);
             ApprovalRun run = at.run(TWO);
             CompletableFuture<StepOutcome> end = run.start();
-            run.vote(at.says("alice", true));
-            Vote onTheOldPage = at.says("bob", true);
+            run.vote(at.voteBy("alice", true));
+            Vote onTheOldPage = at.voteBy("bob", true);
             at.ballot = changed;
             run.vote(onTheOldPage);
 
@@ -192,8 +192,8 @@ class ApprovalRunTest {
                             && line.endsWith("; the vote before does not count"))
                     .anyMatch(line ->
                             line.startsWith("bob said yes (page), which does not count: it was for something else"));
-            run.vote(at.says("alice", true));
-            run.vote(at.says("bob", true));
+            run.vote(at.voteBy("alice", true));
+            run.vote(at.voteBy("bob", true));
             assertThat(outcome(end).result()).containsEntry("ballot", changed.parts());
         }
     }
@@ -203,11 +203,11 @@ class ApprovalRunTest {
     void afterTheTimeOutAndAfterAnAbortVotesAreOnlyNoted() {
         ApprovalRun slow = host.run(TWO);
         CompletableFuture<StepOutcome> end = slow.start();
-        slow.vote(host.says("alice", true));
+        slow.vote(host.voteBy("alice", true));
         time.advance(Duration.ofMinutes(61));
         assertThat(outcome(end).status()).isEqualTo(Status.ABORTED);
         assertThat(outcome(end).message()).isEqualTo("only 1 of 2 approved it in time: Go on? (timed out after 1h)");
-        slow.vote(host.says("bob", true));
+        slow.vote(host.voteBy("bob", true));
         assertThat(outcome(end).result()).containsEntry("outcome", "timed-out");
         assertThat(host.log).last().isEqualTo("bob said yes (page), too late: it is timed-out");
 
@@ -215,8 +215,8 @@ class ApprovalRunTest {
         ApprovalRun stopped = other.run(TWO);
         CompletableFuture<StepOutcome> abort = stopped.start();
         stopped.withdraw(Message.plain("the run was stopped by eve"));
-        stopped.vote(other.says("alice", true));
-        stopped.vote(other.says("bob", true));
+        stopped.vote(other.voteBy("alice", true));
+        stopped.vote(other.voteBy("bob", true));
         assertThat(outcome(abort).status()).isEqualTo(Status.ABORTED);
         assertThat(outcome(abort).message()).isEqualTo("withdrawn: the run was stopped by eve");
         assertThat(other.open).isNull();
@@ -227,16 +227,16 @@ class ApprovalRunTest {
     void aTimeOutThatCameWhileTheControllerWasDownHoldsWhenItIsBack() {
         ApprovalRun before = host.run(TWO);
         before.start();
-        before.vote(host.says("alice", true));
+        before.vote(host.voteBy("alice", true));
         time.advance(Duration.ofMinutes(10));
         VirtualTime later = new VirtualTime();
         later.advance(Duration.ofHours(2));
         Desk back = new Desk(later);
-        back.kept = host.kept;
+        back.stored = host.stored;
 
         CompletableFuture<StepOutcome> end = back.restarted(TWO).start();
         assertThat(outcome(end).message()).startsWith("only 1 of 2 approved it in time");
-        assertThat(back.asked).isEmpty();
+        assertThat(back.prompts).isEmpty();
     }
 
     @Test
@@ -244,15 +244,15 @@ class ApprovalRunTest {
     void afterARestartItAsksTheSameQuestionAndKnowsTheVotes() {
         ApprovalRun before = host.run(TWO);
         before.start();
-        before.vote(host.says("alice", true));
+        before.vote(host.voteBy("alice", true));
         VoteRequest open = host.open;
 
         ApprovalRun after = host.restarted(TWO);
         CompletableFuture<StepOutcome> end = after.start();
         assertThat(host.open).isEqualTo(open);
-        after.vote(host.says("alice", true));
+        after.vote(host.voteBy("alice", true));
         assertThat(end).isNotDone();
-        after.vote(host.says("bob", true));
+        after.vote(host.voteBy("bob", true));
         assertThat(outcome(end).status()).isEqualTo(Status.SUCCESS);
         assertThat(outcome(host.restarted(TWO).start()))
                 .as("decided, and the controller died before the step ended")
@@ -269,7 +269,7 @@ class ApprovalRunTest {
     }
 
     @Test
-    void remindersComeUntilItIsDecided() {
+    void remindersAreLoggedUntilDecision() {
         Map<String, Object> given =
                 Map.of("message", "Go on?", "approvers", "ops", "reminders", "30m", "timeout", "2h");
         ApprovalRun run = host.run(given);
@@ -279,21 +279,21 @@ class ApprovalRunTest {
                 .contains(
                         "still waiting for approval after 30m: Go on? (0 of 1, 1h30m left)",
                         "still waiting for approval after 1h: Go on? (0 of 1, 1h left)");
-        run.vote(host.says("alice", true));
+        run.vote(host.voteBy("alice", true));
         int lines = host.log.size();
         time.advance(Duration.ofHours(3));
         assertThat(host.log).hasSize(lines);
     }
 
     @Test
-    void itGoesOnWhenTheReleaseWindowOpensIfTheVotesStillCount() {
+    void approvalCompletesWhenReleaseWindowOpens() {
         Map<String, Object> given =
                 Map.of("message", "Go on?", "approvers", "ops", "window", "FREQ=DAILY;BYHOUR=9", "windowLength", "2h");
         ApprovalRun run = host.run(given);
         CompletableFuture<StepOutcome> end = run.start();
-        boolean open = run.approval().rules().window().orElseThrow().open(time.now());
+        boolean open = run.approval().rules().window().orElseThrow().isOpen(time.now());
         assertThat(open).as("virtual time begins at %s", time.now()).isFalse();
-        run.vote(host.says("alice", true));
+        run.vote(host.voteBy("alice", true));
         assertThat(end).isNotDone();
         assertThat(host.open.message()).startsWith("Go on? (enough said yes; it waits for the release window)");
         time.advance(Duration.ofDays(1));
@@ -301,10 +301,10 @@ class ApprovalRunTest {
     }
 
     @Test
-    void oneNoEndsItWhateverTheQuorum() {
+    void singleNoVoteRejectsRegardlessOfQuorum() {
         ApprovalRun run = host.run(TWO);
         CompletableFuture<StepOutcome> end = run.start();
-        run.vote(host.says("alice", true));
+        run.vote(host.voteBy("alice", true));
         run.vote(new Vote("bob", false, time.now(), "wrong day", "REST", Desk.BATCH));
         assertThat(outcome(end).status()).isEqualTo(Status.ABORTED);
         assertThat(outcome(end).message()).isEqualTo("rejected by bob: wrong day");
@@ -312,7 +312,7 @@ class ApprovalRunTest {
 
     /** Ticket approvals use this same interface. */
     @Test
-    void otherSourcesVoteByTheSameRulesAndAreLeftWhenItIsDecided() {
+    void externalVotesFollowSameRulesAndWatchEndsOnDecision() {
         List<String> watched = new ArrayList<>();
         List<VoteSource.Taker> ticket = new ArrayList<>();
         host.sources = args -> List.of(taker -> {
@@ -325,7 +325,7 @@ class ApprovalRunTest {
 
                 @Override
                 public void end(Approval closed) {
-                    watched.add("ends " + closed.words());
+                    watched.add("ends " + closed.describe());
                 }
             };
         });
@@ -334,12 +334,12 @@ class ApprovalRunTest {
         Vote alice = new Vote("alice", true, time.now(), "", "ticket", Desk.BATCH);
         ticket.get(0).vote(alice);
         ticket.get(0).vote(alice);
-        run.vote(host.says("alice", true));
+        run.vote(host.voteBy("alice", true));
         assertThat(end).as("one person, by both").isNotDone();
         assertThat(run.approval().casts()).as("told twice, kept once").hasSize(2);
         host.ballot = new VoteSubject("r1", "cart", "ffff", "cart@sha256:1", "1/3", "gd9-a");
         run.recheck();
-        run.vote(host.says("alice", true));
+        run.vote(host.voteBy("alice", true));
         ticket.get(0).vote(new Vote("bob", true, time.now(), "", "ticket", host.ballot));
         assertThat(outcome(end).status()).isEqualTo(Status.SUCCESS);
         assertThat(watched).containsExactly("changed", "ends approved by alice, bob");

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class ApprovalSummaryTest {
 
     @Test
-    void aVoterIsShownWhatIsNewInThePods() {
+    void summaryListsPodTemplateChanges() {
         assertThat(Message.texts(ApprovalSummary.changes(List.of()))).isEmpty();
         assertThat(Message.texts(ApprovalSummary.changes(Message.plain(List.of("spec.containers.cart.image: 1 → 2")))))
                 .containsExactly("new in the pods:", "  spec.containers.cart.image: 1 → 2");
@@ -29,7 +29,7 @@ class ApprovalSummaryTest {
     }
 
     @Test
-    void aVoterIsShownTheNewestCommits() {
+    void summaryListsNewestCommits() {
         assertThat(Message.texts(ApprovalSummary.commits(List.of()))).isEmpty();
         ApprovalSummary.Commit commit = new ApprovalSummary.Commit("a1b2c3", "alice", "Fix the basket");
         assertThat(Message.texts(ApprovalSummary.commits(List.of(commit))))
@@ -42,42 +42,43 @@ class ApprovalSummaryTest {
     }
 
     @Test
-    void aVoterIsShownHowTheBatchAndTheCheckBeforeItWent() {
+    void summaryShowsBatchResultAndPreviousCheck() {
         Instant at = Instant.parse("2026-01-05T08:00:00Z");
-        List<ReleaseEvent> soFar = List.of(
+        List<ReleaseEvent> events = List.of(
                 event(at, Kind.BATCH_STARTED, 1, "1 of 4 pods"),
                 event(at.plusSeconds(40), Kind.BATCH_REACHED, 1, "1 pod serves"),
                 event(at.plusSeconds(100), Kind.CHECK_PASSED, 1, "check of batch 1 passed"),
                 event(at.plusSeconds(100), Kind.BATCH_STARTED, 2, "2 of 4 pods"),
                 event(at.plusSeconds(110), Kind.WARNING, 2, "a quota is nearly full"),
                 event(at.plusSeconds(125), Kind.BATCH_REACHED, 2, "2 pods serve"));
-        assertThat(Message.texts(ApprovalSummary.course(soFar, Desk.BATCH)))
+        assertThat(Message.texts(ApprovalSummary.historyLines(events, Desk.BATCH)))
                 .containsExactly(
                         "batch 2 in gd9-a: 2 pods serve (after 25s)",
                         "the last check: batch 1 in gd9-a passed (after 1m)",
                         "warned of, in gd9-a: a quota is nearly full");
-        assertThat(Message.texts(ApprovalSummary.course(List.of(), Desk.BATCH))).isEmpty();
-        assertThat(Message.texts(ApprovalSummary.course(
-                        List.of(soFar.get(2), event(at, Kind.UNCHECKED, 2, "batch 2 was not checked: dave said yes")),
+        assertThat(Message.texts(ApprovalSummary.historyLines(List.of(), Desk.BATCH)))
+                .isEmpty();
+        assertThat(Message.texts(ApprovalSummary.historyLines(
+                        List.of(events.get(2), event(at, Kind.UNCHECKED, 2, "batch 2 was not checked: dave said yes")),
                         Desk.BATCH)))
                 .containsExactly("gd9-a: batch 2 was not checked: dave said yes");
     }
 
     @Test
-    void ofALargeFleetAVoterIsShownTheClustersOfTheVoteAndHowManyOthersThereAre() {
+    void largeFleetSummaryListsVotedClustersFirstAndCountsTheRest() {
         List<ClusterPicture> fleet = new ArrayList<>();
         for (int i = 0; i < 2000; i++) {
             Part part = i < 30 ? Part.NEW : i == 30 ? Part.UNDER_WAY : Part.NOT_BEGUN;
             fleet.add(new ClusterPicture("c" + i, 1, 2, 4, 3, 3, 1, 1, part, "in words", false, null, null));
         }
         VoteSubject ballot = new VoteSubject("r", "cart", "p", "cart:2", "1/2", "c77");
-        assertThat(Message.texts(ApprovalSummary.standings(fleet, ballot)))
+        assertThat(Message.texts(ApprovalSummary.progressLines(fleet, ballot)))
                 .hasSize(11)
                 .startsWith(
                         "c77: batch 1/2, 1 of 4 pods are new and ready; in words",
                         "c30: batch 1/2, 1 of 4 pods are new and ready; in words")
                 .endsWith("and 1990 more clusters: 1968 not begun, 22 on the new version");
-        assertThat(Message.texts(ApprovalSummary.standings(fleet.subList(0, 10), ballot)))
+        assertThat(Message.texts(ApprovalSummary.progressLines(fleet.subList(0, 10), ballot)))
                 .hasSize(10);
     }
 

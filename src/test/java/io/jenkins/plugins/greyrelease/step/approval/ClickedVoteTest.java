@@ -40,20 +40,20 @@ class ClickedVoteTest {
                         "shop/release#12", new Notice.Ballot(run.approval().id(), code), "ops"));
     }
 
-    private void tell(SlackClick click) {
-        ClickedVote.tell(click, ACCOUNTS, run.elsewhere(), host.people(), time.now());
+    private void submit(SlackClick click) {
+        ClickedVote.submit(click, ACCOUNTS, run.externalVotes(), host.directory(), time.now());
     }
 
     private void clicks(String user, boolean yes) {
-        tell(click(user, yes, run.approval().code()));
+        submit(click(user, yes, run.approval().code()));
     }
 
     @Test
-    void twoPeopleWhoClickAreTwoVotesAndOneWhoClicksTwiceIsOne() {
+    void clicksCountOncePerUser() {
         clicks("U1", true);
         clicks("U1", true);
-        run.vote(host.says("alice", true));
-        assertThat(run.approval().words()).isEqualTo("1 of 2");
+        run.vote(host.voteBy("alice", true));
+        assertThat(run.approval().describe()).isEqualTo("1 of 2");
         clicks("U2", true);
         assertThat(end).isCompleted();
         assertThat(end.join().status()).isEqualTo(Status.SUCCESS);
@@ -86,7 +86,7 @@ class ClickedVoteTest {
     }
 
     @Test
-    void whoeverChangesTheirMindSaysNoAndThatEndsIt() {
+    void noAfterYesRejectsApproval() {
         clicks("U1", true);
         clicks("U1", false);
         assertThat(end.join().status()).isEqualTo(Status.ABORTED);
@@ -96,14 +96,14 @@ class ClickedVoteTest {
     @Test
     void theSameClickTwiceIsOneVote() {
         SlackClick once = click("U1", true, run.approval().code());
-        tell(once);
+        submit(once);
         int noted = run.approval().notes().size();
-        tell(once);
+        submit(once);
         assertThat(run.approval().notes()).hasSize(noted);
     }
 
     @Test
-    void accountsThatNobodyNamedHaveNoVoteAndTheLogSaysWhatToDo() {
+    void unmappedAccountCannotVoteAndRemedyIsLogged() {
         host.people.strangers.add("nobody-here");
         clicks("U9", true);
         clicks("U3", true);
@@ -116,15 +116,15 @@ class ClickedVoteTest {
     }
 
     @Test
-    void aButtonIsForWhatItsMessageAsked() {
+    void clickOnOutdatedMessageDoesNotCount() {
         String before = run.approval().code();
         host.ballot = new VoteSubject("r1", "cart", "a1b2c3", "cart@sha256:2", "1/3", "gd9-a");
         run.recheck();
-        tell(click("U1", true, before));
-        assertThat(run.approval().words()).isEqualTo("0 of 2");
+        submit(click("U1", true, before));
+        assertThat(run.approval().describe()).isEqualTo("0 of 2");
         assertThat(host.log)
                 .anyMatch(line -> line.endsWith("the question has changed since; vote on the newest message"));
         clicks("U1", true);
-        assertThat(run.approval().words()).isEqualTo("1 of 2");
+        assertThat(run.approval().describe()).isEqualTo("1 of 2");
     }
 }

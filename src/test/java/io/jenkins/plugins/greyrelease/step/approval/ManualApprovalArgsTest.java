@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class ManualApprovalArgsTest {
 
     @Test
-    void theDefaultsAreThoseOfTheDesign() {
+    void omittedArgumentsGetDefaults() {
         assertThat(ManualApprovalArgs.from(Map.of("message", "go?")))
                 .isEqualTo(new ManualApprovalArgs(
                         "go?",
@@ -30,7 +30,7 @@ class ManualApprovalArgsTest {
     }
 
     @Test
-    void everythingCanBeGiven() {
+    void allParametersAreParsed() {
         Map<String, Object> given = Map.ofEntries(
                 Map.entry("message", "go?"),
                 Map.entry("approvers", "ops"),
@@ -67,7 +67,7 @@ class ManualApprovalArgsTest {
     }
 
     @Test
-    void anApproverHasAName() {
+    void approverWithoutNameIsRejected() {
         for (String approver : List.of("group:", "user: ")) {
             assertThatThrownBy(() -> ManualApprovalArgs.from(Map.of("message", "go?", "approvers", approver)))
                     .hasMessageContaining("must have a name after 'user:' or 'group:'");
@@ -75,7 +75,7 @@ class ManualApprovalArgsTest {
     }
 
     @Test
-    void allThatIsWrongIsSaidTogether() {
+    void allArgumentErrorsAreReportedTogether() {
         assertThatThrownBy(() -> ManualApprovalArgs.from(Map.of(
                         "quorum",
                         0,

@@ -26,13 +26,13 @@ class TicketVotesTest {
     private static final Map<String, Object> TWO =
             Map.of("message", "Go on?", "approvers", "ops", "quorum", 2, "separateDuties", true, "issue", "CHG-12");
     private static final Map<String, Object> ONE = Map.of("message", "Go on?", "approvers", "ops", "issue", "CHG-12");
-    private static final Duration SEEN = Duration.ofMinutes(3);
+    private static final Duration POLL_WAIT = Duration.ofMinutes(3);
 
     private final VirtualTime time = new VirtualTime();
     private StandInJira jira = new StandInJira(false, time).has("CHG-12", "Open");
     private final Desk host = new Desk(time).jira(jira);
 
-    private CompletableFuture<StepOutcome> begin(Map<String, Object> given) {
+    private CompletableFuture<StepOutcome> start(Map<String, Object> given) {
         return begin(host.run(given));
     }
 
@@ -42,9 +42,9 @@ class TicketVotesTest {
         return end;
     }
 
-    private void moves(String who, String status) {
+    private void moveTicket(String who, String status) {
         jira.moves("CHG-12", who, status);
-        time.advance(SEEN);
+        time.advance(POLL_WAIT);
     }
 
     private String comment() {
@@ -68,90 +68,91 @@ class TicketVotesTest {
                                 + " CHG-12 to 'Approved', to say no to 'Rejected' or 'Declined'");
         assertThat(host.open.message()).contains(run.approval().code() + ", in the ticket: to say yes move CHG-12");
         jira.moves("CHG-12", "alice", "Approved");
-        run.vote(host.says("alice", true));
-        time.advance(SEEN);
+        run.vote(host.voteBy("alice", true));
+        time.advance(POLL_WAIT);
         assertThat(end).as("one person, by both").isNotDone();
-        assertThat(run.approval().words()).isEqualTo("1 of 2");
+        assertThat(run.approval().describe()).isEqualTo("1 of 2");
 
-        run.vote(host.says("bob", true));
+        run.vote(host.voteBy("bob", true));
         assertThat(end).isCompleted();
         assertThat(end.join().status()).isEqualTo(Status.SUCCESS);
         assertThat(run.approval().casts())
                 .extracting(RecordedVote::vote)
                 .extracting(vote -> vote.person() + " " + vote.from())
                 .containsExactly("alice page", "alice CHG-12, change 10001", "bob page");
-        time.advance(SEEN);
+        time.advance(POLL_WAIT);
         assertThat(comment()).contains("[" + run.approval().code() + "] approved by alice, bob");
     }
 
     @Test
-    void aStatusFromBeforeTheTicketShowedItDoesNotCountAndTheLogSaysSo() {
+    void statusChangeBeforeQuestionIsIgnoredAndLogged() {
         jira.moves("CHG-12", "alice", "Approved");
         jira.ahead(Duration.ofHours(2));
-        CompletableFuture<StepOutcome> end = begin(ONE);
+        CompletableFuture<StepOutcome> end = start(ONE);
         assertThat(end).isNotDone();
         assertThat(host.log)
                 .anyMatch(line -> line.startsWith("ALICE (alice, alice@corp.example) moved CHG-12 to 'Approved' (change"
                         + " 10001) on 2026-01-05T08:00:00Z, before it showed"));
-        moves("alice", "Approved");
+        moveTicket("alice", "Approved");
         assertThat(end).isCompleted();
         assertThat(end.join().result()).containsEntry("by", "alice");
     }
 
     @Test
-    void whenWhatIsAskedChangesTheTicketShowsItAndItsVoteFromBeforeDoesNotCount() {
+    void changedSubjectIsPostedAndDiscardsEarlierTicketVote() {
         ApprovalRun run = host.run(TWO);
         CompletableFuture<StepOutcome> end = begin(run);
         String before = run.approval().code();
-        moves("alice", "approved");
-        assertThat(run.approval().words()).isEqualTo("1 of 2");
+        moveTicket("alice", "approved");
+        assertThat(run.approval().describe()).isEqualTo("1 of 2");
         host.ballot = new VoteSubject("r1", "cart", "a1b2c3", "cart@sha256:2", "1/3", "gd9-a");
         run.recheck();
-        run.vote(host.says("bob", true));
-        time.advance(SEEN);
+        run.vote(host.voteBy("bob", true));
+        time.advance(POLL_WAIT);
         assertThat(end).isNotDone();
-        assertThat(run.approval().words()).isEqualTo("1 of 2");
+        assertThat(run.approval().describe()).isEqualTo("1 of 2");
         assertThat(host.log)
                 .anyMatch(line -> line.startsWith("changed while it waited: the image (cart@sha256:1, now"
                         + " cart@sha256:2); the vote before does not count"));
         assertThat(run.approval().code()).isNotEqualTo(before);
         assertThat(comment())
                 .containsSubsequence("[" + before + "]", "[" + run.approval().code() + "]", "cart@sha256:2");
-        moves("alice", "Approved");
+        moveTicket("alice", "Approved");
         assertThat(end).isCompleted();
         assertThat(end.join().result()).containsEntry("ballot", host.ballot.parts());
     }
 
     @Test
-    void afterARestartItGoesOnWatchingAndCountsNothingTwice() {
-        begin(TWO);
-        moves("alice", "Approved");
-        String told = comment();
+    void watchResumesAfterRestartWithoutDuplicateVotes() {
+        start(TWO);
+        moveTicket("alice", "Approved");
+        String earlierComment = comment();
         jira.moves("CHG-12", "bob", "Rework");
         jira.moves("CHG-12", "alice", "Approved");
         ApprovalRun after = host.restarted(TWO);
         CompletableFuture<StepOutcome> end = begin(after);
-        assertThat(comment()).isEqualTo(told);
+        assertThat(comment()).isEqualTo(earlierComment);
         assertThat(end).isNotDone();
-        assertThat(after.approval().words()).isEqualTo("1 of 2");
+        assertThat(after.approval().describe()).isEqualTo("1 of 2");
         assertThat(after.approval().casts())
-                .extracting(cast -> cast.vote().from() + " " + cast.refused().orElse("counts"))
+                .extracting(
+                        cast -> cast.vote().from() + " " + cast.objectionText().orElse("counts"))
                 .containsExactly(
                         "CHG-12, change 10001 BOB (bob, bob@corp.example) moved it to 'Rework'",
                         "CHG-12, change 10003 counts");
-        after.vote(host.says("bob", true));
+        after.vote(host.voteBy("bob", true));
         assertThat(end).isCompleted();
     }
 
     @Test
-    void whoMayNotVoteOnThePageMayNotInTheTicket() {
+    void ticketVotesFollowSameRulesAsPageVotes() {
         host.people.involved.put("dave", "started the run");
         host.people.group("ops", "dave").strangers.add("mallory");
-        CompletableFuture<StepOutcome> end = begin(TWO);
-        moves("dave", "Approved");
-        moves("eve", "Approved");
-        moves("mallory", "Approved");
-        moves("robot", "Approved");
+        CompletableFuture<StepOutcome> end = start(TWO);
+        moveTicket("dave", "Approved");
+        moveTicket("eve", "Approved");
+        moveTicket("mallory", "Approved");
+        moveTicket("robot", "Approved");
         assertThat(end).isNotDone();
         assertThat(host.log)
                 .contains(
@@ -167,31 +168,31 @@ class TicketVotesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void anAccountIsWhomTheConfigurationNames(boolean cloud) {
+    void jiraAccountIsMappedToConfiguredUser(boolean cloud) {
         jira = new StandInJira(cloud, time).has("CHG-12", "Open");
         host.jira(jira).accounts.put(cloud ? "id-of-asmith" : "asmith", "alice");
-        CompletableFuture<StepOutcome> end = begin(ONE);
-        moves("asmith", "Approved");
+        CompletableFuture<StepOutcome> end = start(ONE);
+        moveTicket("asmith", "Approved");
         assertThat(end).isCompleted();
         assertThat(end.join().result()).containsEntry("by", "alice");
     }
 
     @Test
-    void aVoteThatWasCountedStaysOneWhoeverItsAccountIsFoundToBeLater() {
+    void statusChangeRemainsOneVoteWhenAccountMappingChanges() {
         ApprovalRun before = host.run(TWO);
         CompletableFuture<StepOutcome> end = begin(before);
-        moves("alice", "Approved");
+        moveTicket("alice", "Approved");
         host.people.strangers.add("alice");
-        time.advance(SEEN);
-        assertThat(before.approval().words()).isEqualTo("1 of 2");
+        time.advance(POLL_WAIT);
+        assertThat(before.approval().describe()).isEqualTo("1 of 2");
         assertThat(host.log).noneMatch(line -> line.contains("not known who that is"));
 
         ApprovalRun after = host.restarted(TWO);
         end = begin(after);
-        assertThat(after.approval().words()).as("after an upgrade").isEqualTo("1 of 2");
+        assertThat(after.approval().describe()).as("after an upgrade").isEqualTo("1 of 2");
 
         host.accounts.put("alice", "bob");
-        time.advance(SEEN);
+        time.advance(POLL_WAIT);
         assertThat(end).as("one change, by one person").isNotDone();
         assertThat(after.approval().votes()).extracting(Vote::person).containsExactly("bob");
         assertThat(host.log)
@@ -201,25 +202,25 @@ class TicketVotesTest {
     }
 
     @Test
-    void aTicketThatIsMovedOnTakesItsVoteBackAndOneThatIsDeclinedSaysNo() {
+    void leavingApprovedStatusWithdrawsVoteAndDeclinedRejects() {
         ApprovalRun run = host.run(TWO);
         CompletableFuture<StepOutcome> end = begin(run);
-        moves("alice", "Approved");
-        moves("bob", "In Progress");
-        assertThat(run.approval().words()).isEqualTo("0 of 2");
+        moveTicket("alice", "Approved");
+        moveTicket("bob", "In Progress");
+        assertThat(run.approval().describe()).isEqualTo("0 of 2");
         assertThat(host.log)
                 .contains(
                         "the vote of alice (CHG-12, change 10001) was taken back: BOB (bob, bob@corp.example) moved it"
                                 + " to 'In Progress': 0 of 2");
-        moves("bob", "declined");
+        moveTicket("bob", "declined");
         assertThat(end).isCompleted();
         assertThat(end.join().message()).isEqualTo("rejected by bob");
     }
 
     @Test
-    void whatGoesWrongIsSaidOnceAndItGoesOn() {
+    void pollFailureIsLoggedOnceAndPollingContinues() {
         jira.down(true);
-        CompletableFuture<StepOutcome> end = begin(ONE);
+        CompletableFuture<StepOutcome> end = start(ONE);
         time.advance(Duration.ofHours(1));
         assertThat(host.log)
                 .filteredOn(line -> line.contains("cannot be seen now"))
@@ -227,27 +228,27 @@ class TicketVotesTest {
                 .asString()
                 .contains("votes of CHG-12 cannot be seen now, and it is asked again: Jira: read what it is: 503");
         jira.down(false);
-        time.advance(SEEN);
+        time.advance(POLL_WAIT);
         jira.delete("CHG-12");
-        time.advance(SEEN);
+        time.advance(POLL_WAIT);
         assertThat(host.log).last().asString().contains("Jira has no ticket CHG-12");
         jira.has("CHG-12", "Open").move("CHG-12", "OPS-7");
         jira.moves("OPS-7", "alice", "Approved");
-        time.advance(SEEN);
+        time.advance(POLL_WAIT);
         assertThat(host.log).contains("CHG-12 is looked at again for votes");
         assertThat(end).isCompleted();
     }
 
     @Test
-    void itIsAskedWithTimeInBetweenAndNoMoreOnceItIsDecided() {
+    void pollingBacksOffAndStopsAfterDecision() {
         ApprovalRun run = host.run(ONE);
         CompletableFuture<StepOutcome> end = begin(run);
         long before = time.executed();
         time.advance(Duration.ofHours(10));
         assertThat(time.executed() - before).as("events in ten hours").isLessThan(10 * 60 * 10);
-        run.vote(host.says("bob", true));
+        run.vote(host.voteBy("bob", true));
         assertThat(end).isCompleted();
-        time.advance(SEEN);
+        time.advance(POLL_WAIT);
         long over = time.executed();
         time.advance(Duration.ofHours(10));
         assertThat(time.executed() - over).isZero();

@@ -48,7 +48,7 @@ class AppliedAdvicePropertiesTest {
     private static final String URL = "https://prometheus.example";
 
     @Test
-    void adviceBesideOtherAdviceReleasesAndKillsChangesOnlyWhatItMeasured() {
+    void adviceAppliesOnlyToMeasuredVersionDespiteConcurrencyAndKills() {
         long first = Long.getLong("grey.firstSeed", 0);
         int applied = 0;
         for (long seed = first; seed < first + Long.getLong("grey.adviceSeeds", 25); seed++) {
@@ -73,7 +73,7 @@ class AppliedAdvicePropertiesTest {
                 case 1 -> world.releaseOtherVersion(i + 2);
                 case 2 -> {
                     step.start();
-                    step.life.dieAt(Fault.WRITES, 1 + random.nextInt(60), Moment.values()[random.nextInt(2)]);
+                    step.process.dieAt(Fault.WRITES, 1 + random.nextInt(60), Moment.values()[random.nextInt(2)]);
                 }
                 default -> step.start();
             }
@@ -81,7 +81,7 @@ class AppliedAdvicePropertiesTest {
         }
         world.rig.time.advance(Duration.ofMinutes(20));
         for (World.Apply step : steps) {
-            if (step.release != null && !step.life.alive()) {
+            if (step.release != null && !step.process.alive()) {
                 step.start();
                 world.rig.time.advance(Duration.ofMinutes(20));
             }
@@ -191,7 +191,7 @@ class AppliedAdvicePropertiesTest {
         /** One call of the step. It computes its advice at once and releases it later, as after a confirmation. */
         final class Apply {
             private final FakeHost host = new FakeHost(rig.fleet(new ControllerProcess()), rig.time);
-            ControllerProcess life = new ControllerProcess();
+            ControllerProcess process = new ControllerProcess();
             Release release;
             String rejection = "";
 
@@ -241,10 +241,10 @@ class AppliedAdvicePropertiesTest {
 
             /** Starts the release, or kills its process and resumes it from the step's notes. */
             void start() {
-                life.die();
-                life = new ControllerProcess();
+                process.die();
+                process = new ControllerProcess();
                 if (rejection.isEmpty()) {
-                    release = rig.rollouts(life).start(spec().orElseThrow(), rig, IfBusy.REFUSE);
+                    release = rig.rollouts(process).start(spec().orElseThrow(), rig, IfBusy.REFUSE);
                 }
             }
         }

@@ -48,15 +48,15 @@ class CapacityAdviceRunTest {
     private final StandaloneClusters simulation = FakeHost.clusters(time, "shop/cart");
     private final FakeHost host = new FakeHost(simulation.fleet().fleet(), time);
     private final StandInMetrics metrics = new StandInMetrics(time, this::pods, Set.of());
-    private int asked;
+    private int queryCount;
     private boolean partial;
     /** The response time of Prometheus. */
-    private Duration late = Duration.ZERO;
+    private Duration responseDelay = Duration.ZERO;
 
-    /** Delays each response by {@link #late}. */
+    /** Delays each response by {@link #responseDelay}. */
     private final class LateNetwork extends AsyncClient {
         private final FakeNetwork network = new FakeNetwork(time).with(URL, call -> {
-            asked++;
+            queryCount++;
             HttpReply reply = metrics.site("prometheus").apply(call);
             String body = new String(reply.body(), StandardCharsets.UTF_8);
             byte[] marked = body.replaceFirst("\\{", "{\"isPartial\":true,").getBytes(StandardCharsets.UTF_8);
@@ -65,9 +65,9 @@ class CapacityAdviceRunTest {
 
         @Override
         public <T> CompletableFuture<HttpResponse<T>> sendAsync(HttpRequest request, BodyHandler<T> handler) {
-            CompletableFuture<HttpResponse<T>> answer = new CompletableFuture<>();
-            time.after(late, () -> Futures.pass(network.sendAsync(request, handler), answer));
-            return answer;
+            CompletableFuture<HttpResponse<T>> response = new CompletableFuture<>();
+            time.after(responseDelay, () -> Futures.pass(network.sendAsync(request, handler), response));
+            return response;
         }
     }
 
@@ -103,7 +103,7 @@ class CapacityAdviceRunTest {
     }
 
     @Test
-    void itAdvisesWithNoMoreRightsThanNeededAndWritesTheReport() {
+    void writesAdviceAndReportWithMinimalPermissions() {
         Granted granted = new Granted("capacity-advice.yaml");
         granted.in(server("a"), Rbac.ANY);
         granted.in(server("b"), Rbac.ANY);
@@ -124,11 +124,11 @@ class CapacityAdviceRunTest {
                                 patch(Map.of("cpu", "50m", "memory", "74Mi")))));
         assertThat(host.files.get("all.csv")).contains("shop,cart,cart,a b,20,100m,50m,50m,too large,128Mi,64Mi,74Mi");
         assertThat(host.files.get("all.HTML")).contains("<h1>Capacity of 1 app</h1>");
-        granted.assertAllOfItIsNeeded();
+        granted.assertAllPermissionsUsed();
     }
 
     @Test
-    void aPrometheusThatDoesNotAnswerIsAskedAgainAndThenNamed() {
+    void unavailablePrometheusIsRetriedAndThenReported() {
         metrics.down(true);
         StepOutcome outcome = run(Map.of());
         assertThat(outcome.status()).isEqualTo(Status.OPEN);
@@ -136,22 +136,24 @@ class CapacityAdviceRunTest {
                 .startsWith("no cluster could be read")
                 .contains("a: Prometheus: ask which clusters it has: 503")
                 .contains("b: Prometheus: ask which clusters it has: 503");
-        assertThat(asked).as("the second cluster does not wait as long again").isEqualTo(5);
+        assertThat(queryCount)
+                .as("the second cluster does not wait as long again")
+                .isEqualTo(5);
         assertThat(host.log).anyMatch(line -> line.matches("Prometheus: 503.*; it is asked again"));
     }
 
     @Test
-    void aBusyPrometheusHasTwoMinutesForEachAnswer() {
-        late = Duration.ofSeconds(110);
+    void prometheusQueriesTimeOutAfterAboutTwoMinutes() {
+        responseDelay = Duration.ofSeconds(110);
         assertThat(run(Map.of("clusters", "a")).status()).isEqualTo(Status.SUCCESS);
-        late = Duration.ofMinutes(3);
+        responseDelay = Duration.ofMinutes(3);
         StepOutcome outcome = run(Map.of("clusters", "a"));
         assertThat(outcome.status()).isEqualTo(Status.OPEN);
         assertThat(outcome.message()).contains("no answer within 130 s from prometheus.example");
     }
 
     @Test
-    void aClusterThatIsMissingMakesTheRunUnstableAndItsAppsGetNoAdvice() {
+    void unreadableClusterMakesRunUnstable() {
         new Granted("node-labels.yaml").in(server("b"), Rbac.ANY);
         StepOutcome outcome = run(Map.of());
         assertThat(outcome.status()).isEqualTo(Status.UNSTABLE);
@@ -174,27 +176,27 @@ class CapacityAdviceRunTest {
     }
 
     @Test
-    void itReleasesTheNewRequestsOfOneAppAndAfterARestartTheSame() {
+    void applyBuildsPatchAndReusesItAfterRestart() {
         ReleaseSpec spec = applied().join();
         assertThat(spec.clusters()).containsExactly("a", "b");
         assertThat(spec.change().patch().orElseThrow().json())
                 .isEqualTo("{\"spec\":{\"containers\":[{\"name\":\"cart\",\"resources\":{\"requests\":"
                         + "{\"cpu\":\"50m\",\"memory\":\"74Mi\"}}}]}}");
-        asked = 0;
+        queryCount = 0;
         metrics.down(true);
         assertThat(applied().join()).isEqualTo(spec);
-        assertThat(asked).isZero();
+        assertThat(queryCount).isZero();
     }
 
     @Test
-    void nothingIsReleasedWhereTooLittleIsKnown() {
+    void applyIsRejectedWithoutMetrics() {
         metrics.down(true);
         assertThatThrownBy(applied()::join)
                 .hasMessageContaining("nobody knows what shop/cart needs in all its clusters\na: Prometheus: ");
     }
 
     @Test
-    void anAutoscalerThatGoesByTheRequestIsNotChangedUnseen() {
+    void applyIsRejectedIfHpaTargetsUtilization() {
         server("b")
                 .create(
                         SimulatedCluster.OWNER,
@@ -226,19 +228,19 @@ class CapacityAdviceRunTest {
     }
 
     @Test
-    void somebodyStopsIt() {
-        TaskRunner work = new TaskRunner(CapacityAdviceArgs.from(Map.of()), connected(), TaskRunner.Rules.NONE);
-        CompletableFuture<StepOutcome> outcome = work.start();
-        time.runUntil(() -> asked > 3, Duration.ofHours(1));
-        work.stop("eve");
-        int before = asked;
+    void stopAbortsStepAndEndsQueries() {
+        TaskRunner runner = new TaskRunner(CapacityAdviceArgs.from(Map.of()), connected(), TaskRunner.Rules.NONE);
+        CompletableFuture<StepOutcome> outcome = runner.start();
+        time.runUntil(() -> queryCount > 3, Duration.ofHours(1));
+        runner.stop("eve");
+        int before = queryCount;
         time.advance(Duration.ofMinutes(10));
         assertThat(outcome.join().status()).isEqualTo(Status.ABORTED);
-        assertThat(asked).isLessThanOrEqualTo(before + 1);
+        assertThat(queryCount).isLessThanOrEqualTo(before + 1);
     }
 
     @Test
-    void wrongArgumentsAreAllNamed() {
+    void allArgumentErrorsAreReportedTogether() {
         assertThatThrownBy(() -> CapacityAdviceArgs.from(
                         Map.of("report", "capacity.pdf", "zone", "Mars", "clusterLabel", "a-b", "namespace", "A b")))
                 .isInstanceOf(BadArgumentsException.class)
@@ -251,7 +253,7 @@ class CapacityAdviceRunTest {
     }
 
     @Test
-    void withoutAPrometheusItSaysWhatIsMissing() {
+    void stepIsRejectedWithoutPrometheus() {
         CompletableFuture<StepOutcome> outcome =
                 new TaskRunner(CapacityAdviceArgs.from(Map.of()), host, TaskRunner.Rules.NONE).start();
         time.advance(Duration.ofMinutes(1));

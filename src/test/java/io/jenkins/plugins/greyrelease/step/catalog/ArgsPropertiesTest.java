@@ -51,7 +51,7 @@ class ArgsPropertiesTest {
     }
 
     @Property(tries = 500)
-    void badArgumentsAreOneErrorAndNeverAnother(@ForAll("anything") Map<String, Object> given) {
+    void invalidArgumentsThrowOnlyBadArgumentsException(@ForAll("anything") Map<String, Object> given) {
         try {
             CanaryBatchArgs args = CanaryBatchArgs.from(given);
             assertThat(args.app()).isNotEmpty();

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class LiveServicesTest {
 
     @Test
-    void theyKnowWhoTheAccountsOfJiraAre() {
+    void servicesIncludeJiraAccountMapping() {
         LiveServices services = new LiveServices(
                 HttpClient::newBuilder,
                 id -> new ServiceLogin.Anonymous(),

@@ -56,13 +56,13 @@ class ProxiedServicesTest {
     private static final String NO_POLICY = "registry gd9 has no replication policy between the two";
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @Test
-    void allAreReachedThroughAProxyThatWantsAPassword() throws Exception {
-        List<String> said = trial("-Djdk.http.auth.tunneling.disabledSchemes=");
+    void allServicesAreReachableThroughAuthenticatingProxy() throws Exception {
+        List<String> output = trial("-Djdk.http.auth.tunneling.disabledSchemes=");
 
-        assertThat(said)
+        assertThat(output)
                 .containsExactly(
                         "http: registry: in",
                         "http: Harbor: " + NO_POLICY,
@@ -79,15 +79,15 @@ class ProxiedServicesTest {
     }
 
     @Test
-    void whereJavaKeepsThePasswordToItselfTheErrorSaysHowToStartIt() throws Exception {
-        List<String> said = trial("-Djdk.http.auth.tunneling.disabledSchemes=Basic");
+    void errorNamesJvmOptionIfBasicTunnelingIsDisabled() throws Exception {
+        List<String> output = trial("-Djdk.http.auth.tunneling.disabledSchemes=Basic");
 
-        assertThat(said).contains("http: Jira: CHG-1 is Approved");
-        assertThat(said).contains("https: Jira: Jira: read CHG-1: " + REFUSED);
+        assertThat(output).contains("http: Jira: CHG-1 is Approved");
+        assertThat(output).contains("https: Jira: Jira: read CHG-1: " + REFUSED);
     }
 
     private List<String> trial(String setting) throws IOException, InterruptedException {
-        File said = folder.resolve("said").toFile();
+        File output = directory.resolve("said").toFile();
         Process trial = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-XX:TieredStopAtLevel=1",
@@ -96,11 +96,11 @@ class ProxiedServicesTest {
                         "-cp",
                         System.getProperty("java.class.path"),
                         ProxiedServicesTest.class.getName())
-                .redirectOutput(said)
+                .redirectOutput(output)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         assertThat(trial.waitFor(LastResort.MINUTES, TimeUnit.MINUTES)).isTrue();
-        return Files.readAllLines(said.toPath());
+        return Files.readAllLines(output.toPath());
     }
 
     /**
@@ -111,13 +111,13 @@ class ProxiedServicesTest {
         try (PasswordProxy proxy = new PasswordProxy();
                 LiveScheduler scheduler = new LiveScheduler(1, Throwable::printStackTrace)) {
             Sites sites = new Sites(scheduler);
-            try (LoopbackSite plain = LoopbackSite.plain(sites::answer);
-                    LoopbackSite secure = LoopbackSite.secure(sites::answer)) {
+            try (LoopbackSite plain = LoopbackSite.plain(sites::handle);
+                    LoopbackSite secure = LoopbackSite.secure(sites::handle)) {
                 for (LoopbackSite site : List.of(plain, secure)) {
                     String scheme = site.url().replaceAll(":.*", "");
                     new Trial(proxy, scheduler, site)
                             .run()
-                            .forEach((who, what) -> out.println(scheme + ": " + who + ": " + what));
+                            .forEach((service, result) -> out.println(scheme + ": " + service + ": " + result));
                     out.println(scheme + ": the proxy let pass: "
                             + (proxy.refused().isEmpty()
                                     ? "all"
@@ -139,7 +139,7 @@ class ProxiedServicesTest {
             receiver = new StandInReceiver(SECRET, scheduler, line -> {});
         }
 
-        HttpReply answer(HttpCall call) {
+        HttpReply handle(HttpCall call) {
             if (call.header("Proxy-Authorization").isPresent()) {
                 return HttpReply.of(500);
             }
@@ -205,32 +205,32 @@ class ProxiedServicesTest {
             Harbor harbor = new Harbor("gd9", URI.create(member.spec().url()), member.login(), member.client());
             RegistryEndpoint gd9 =
                     new RegistryEndpoint("gd9", member.spec().url(), member.registry(), Optional.of(harbor));
-            Map<String, String> said = new LinkedHashMap<>();
-            said.put("registry", said(member.registry().ping().thenApply(in -> "in")));
-            said.put(
+            Map<String, String> output = new LinkedHashMap<>();
+            output.put("registry", describe(member.registry().ping().thenApply(in -> "in")));
+            output.put(
                     "Harbor",
-                    said(SyncRoute.find(gd9, gd9, "shop/cart", List.of("1.0"))
-                            .thenApply(found -> found.why().split(";")[0])));
-            said.put(
+                    describe(SyncRoute.find(gd9, gd9, "shop/cart", List.of("1.0"))
+                            .thenApply(found -> found.reason().split(";")[0])));
+            output.put(
                     "SonarQube",
-                    said(services.sonarqube().orElseThrow().sentAt("AX-1").thenApply(at -> at.orElseThrow())));
-            said.put(
+                    describe(services.sonarqube().orElseThrow().sentAt("AX-1").thenApply(at -> at.orElseThrow())));
+            output.put(
                     "Jira",
-                    said(services.jira()
+                    describe(services.jira()
                             .orElseThrow()
                             .ticket(false, "CHG-1")
                             .thenApply(ticket -> ticket.key() + " is " + ticket.status())));
             Notice test = Notice.test(scheduler.now(), "", "a trial");
             LiveDestinations destinations = new LiveDestinations(
                     builders, id -> robot, id -> SECRET, scheduler, new RandomIds(), Extensions.INCLUDED);
-            said.put(
+            output.put(
                     "notification",
-                    said(NoticeDelivery.tried(destinations.of(fleet, "").get(0), test)
+                    describe(NoticeDelivery.sendOnce(destinations.of(fleet, "").get(0), test)
                             .thenApply(taken -> "taken")));
-            return said;
+            return output;
         }
 
-        private static String said(CompletableFuture<?> answer) {
+        private static String describe(CompletableFuture<?> answer) {
             return answer.handle((value, failure) -> failure == null ? value.toString() : HttpFailure.words(failure))
                     .join();
         }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class StepFormsTest {
 
     @Test
-    void everyStepHasATitleAndEachParameterALabelOfItsOwn() {
+    void everyStepHasTitleAndUniqueParameterLabels() {
         for (StepSpec spec : StepCatalog.all()) {
             assertThat(spec.title()).as(spec.name()).isNotBlank();
             List<String> labels = spec.parameters().stream()
@@ -21,7 +21,7 @@ class StepFormsTest {
     }
 
     @Test
-    void aFormBeginsWithWhatMostPeopleSet() {
+    void formShowsCommonParametersFirst() {
         List<String> first = StepCatalog.CANARY_BATCH.parameters().stream()
                 .filter(parameter -> StepCatalog.CANARY_BATCH.isFirst(parameter))
                 .map(Parameter::name)

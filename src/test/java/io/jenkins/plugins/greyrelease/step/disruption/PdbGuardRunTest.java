@@ -46,7 +46,7 @@ class PdbGuardRunTest {
         return server(cluster).list(Kind.PDB, "shop", null);
     }
 
-    private TaskRunner work(Map<String, Object> given) {
+    private TaskRunner runner(Map<String, Object> given) {
         return new TaskRunner(PdbGuardArgs.from(given), host, TaskRunner.Rules.NONE);
     }
 
@@ -69,15 +69,15 @@ class PdbGuardRunTest {
                                 .withMinAvailable(new IntOrString(2))
                                 .endSpec()
                                 .build());
-        assertThat(done(Map.of("namespace", "shop")).status()).isEqualTo(Status.SUCCESS);
+        assertThat(run(Map.of("namespace", "shop")).status()).isEqualTo(Status.SUCCESS);
         scaledTo(2);
-        StepOutcome outcome = done(Map.of("namespace", "shop"));
+        StepOutcome outcome = run(Map.of("namespace", "shop"));
         assertThat(outcome.status()).isEqualTo(Status.FAILURE);
         assertThat(outcome.message()).contains("needs 2 of 2 pods at the autoscaler's minimum (");
     }
 
-    private StepOutcome done(Map<String, Object> given) {
-        var outcome = work(given).start();
+    private StepOutcome run(Map<String, Object> given) {
+        var outcome = runner(given).start();
         time.advance(Duration.ofMinutes(2));
         return outcome.join();
     }
@@ -87,8 +87,8 @@ class PdbGuardRunTest {
     }
 
     @Test
-    void saysThatAllIsWell() {
-        StepOutcome outcome = done(Map.of("namespace", "shop"));
+    void succeedsWithoutFindings() {
+        StepOutcome outcome = run(Map.of("namespace", "shop"));
 
         assertThat(outcome.status()).isEqualTo(Status.SUCCESS);
         assertThat(outcome.result()).containsEntry("ok", true).containsEntry("namespace", "shop");
@@ -96,35 +96,35 @@ class PdbGuardRunTest {
     }
 
     @Test
-    void failsOnAMissingBudgetAndChangesNothingUnlessItIsAsked() {
+    void missingBudgetFailsAndNothingChangesWithoutFix() {
         withoutBudget("b");
 
-        StepOutcome outcome = done(Map.of("namespace", "shop", "app", "cart"));
+        StepOutcome outcome = run(Map.of("namespace", "shop", "app", "cart"));
 
         assertThat(outcome.status()).isEqualTo(Status.FAILURE);
         assertThat(outcome.message()).startsWith("cluster b: no budget covers deployment/cart");
         assertThat(outcome.result()).containsEntry("ok", false);
         assertThat(budgets("b")).isEmpty();
-        assertThat(done(Map.of("namespace", "shop", "failOn", "blocking")).status())
+        assertThat(run(Map.of("namespace", "shop", "failOn", "blocking")).status())
                 .isEqualTo(Status.SUCCESS);
     }
 
     @Test
-    void makesWhatIsMissingAndNothingTwice() {
+    void fixCreatesMissingBudgetsIdempotently() {
         withoutBudget("a");
         withoutBudget("b");
 
-        StepOutcome outcome = done(fix());
+        StepOutcome outcome = run(fix());
 
         assertThat(outcome.status()).isEqualTo(Status.SUCCESS);
-        assertThat(budgets("a")).singleElement().satisfies(made -> {
-            assertThat(made.getSpec().getUnhealthyPodEvictionPolicy()).isEqualTo("AlwaysAllow");
-            assertThat(made.getStatus().getDisruptionsAllowed()).isEqualTo(5);
+        assertThat(budgets("a")).singleElement().satisfies(created -> {
+            assertThat(created.getSpec().getUnhealthyPodEvictionPolicy()).isEqualTo("AlwaysAllow");
+            assertThat(created.getStatus().getDisruptionsAllowed()).isEqualTo(5);
         });
         assertThat(host.log)
                 .contains("[b] PodDisruptionBudget/grey-release-cart made for deployment/cart (maxUnavailable: 50%)");
         String version = budgets("b").get(0).getMetadata().getResourceVersion();
-        assertThat(done(fix()).result()).containsEntry("ok", true);
+        assertThat(run(fix()).result()).containsEntry("ok", true);
         assertThat(budgets("b").get(0).getMetadata().getResourceVersion()).isEqualTo(version);
     }
 
@@ -134,7 +134,7 @@ class PdbGuardRunTest {
         withoutBudget("b");
         server("b").rbac().deny(SimulatedClusterPort.WHO, new Rbac.Rule("create", "poddisruptionbudgets", "shop"));
 
-        StepOutcome outcome = done(fix());
+        StepOutcome outcome = run(fix());
 
         assertThat(outcome.status()).isEqualTo(Status.REFUSED);
         assertThat(outcome.message()).startsWith("cluster b: create ").endsWith("nothing was changed");
@@ -142,7 +142,7 @@ class PdbGuardRunTest {
     }
 
     @Test
-    void leavesWhatSomebodyElseMadeAndSaysWhatToChange() {
+    void foreignBudgetIsLeftUnchangedAndRemedyIsReported() {
         PodDisruptionBudget zero = new PodDisruptionBudgetBuilder(budgets("a").get(0))
                 .editSpec()
                 .withMaxUnavailable(new IntOrString(0))
@@ -150,7 +150,7 @@ class PdbGuardRunTest {
                 .build();
         server("a").update("kubectl", Kind.PDB, zero);
 
-        StepOutcome outcome = done(fix());
+        StepOutcome outcome = run(fix());
 
         assertThat(outcome.status()).isEqualTo(Status.FAILURE);
         assertThat(outcome.message())
@@ -162,9 +162,9 @@ class PdbGuardRunTest {
     }
 
     @Test
-    void removesItsOwnOnceTheOwnerHasOne() {
+    void fixRemovesGeneratedBudgetOnceAppHasItsOwn() {
         withoutBudget("a");
-        done(fix());
+        run(fix());
         PodDisruptionBudget owners = new PodDisruptionBudgetBuilder(budgets("a").get(0))
                 .withNewMetadata()
                 .withName("cart")
@@ -172,18 +172,18 @@ class PdbGuardRunTest {
                 .endMetadata()
                 .build();
         server("a").create("kubectl", Kind.PDB, owners);
-        assertThat(done(Map.of("namespace", "shop")).message()).contains("several budgets (cart, grey-release-cart)");
+        assertThat(run(Map.of("namespace", "shop")).message()).contains("several budgets (cart, grey-release-cart)");
 
-        assertThat(done(fix()).status()).isEqualTo(Status.SUCCESS);
+        assertThat(run(fix()).status()).isEqualTo(Status.SUCCESS);
         assertThat(budgets("a"))
                 .extracting(each -> each.getMetadata().getName())
                 .containsExactly("cart");
     }
 
     @Test
-    void whatItMadeGoesWithItsDeployment() {
+    void generatedBudgetIsDeletedWithItsDeployment() {
         withoutBudget("a");
-        done(fix());
+        run(fix());
 
         server("a").delete("kubectl", Kind.DEPLOYMENT, "shop", "cart", DeleteOptions.BACKGROUND);
         time.advance(Duration.ofMinutes(2));
@@ -192,18 +192,18 @@ class PdbGuardRunTest {
     }
 
     @Test
-    void looksAgainWhenAnotherRunMadeItMeanwhile() {
+    void replansIfAnotherRunCreatedTheBudget() {
         withoutBudget("a");
-        boolean[] made = {false};
+        boolean[] created = {false};
         server("a").webhook((who, before, after) -> {
-            if (after instanceof PodDisruptionBudget budget && !made[0]) {
-                made[0] = true;
+            if (after instanceof PodDisruptionBudget budget && !created[0]) {
+                created[0] = true;
                 time.execute(() -> server("a").create("another", Kind.PDB, budget));
             }
             return after;
         });
 
-        StepOutcome outcome = done(fix());
+        StepOutcome outcome = run(fix());
 
         assertThat(outcome.status()).isEqualTo(Status.SUCCESS);
         assertThat(host.log).anyMatch(line -> line.startsWith("[a] looks again: cluster a: create "));
@@ -214,12 +214,12 @@ class PdbGuardRunTest {
     void stopsBetweenTwoChanges() {
         withoutBudget("a");
         withoutBudget("b");
-        TaskRunner work = work(fix());
-        var outcome = work.start();
+        TaskRunner runner = runner(fix());
+        var outcome = runner.start();
         time.runUntil(() -> !budgets("a").isEmpty(), time.elapsed().plus(Duration.ofMinutes(1)));
-        assertThat(work.status()).isEqualTo("changes budgets in a");
+        assertThat(runner.status()).isEqualTo("changes budgets in a");
 
-        work.stop("ada");
+        runner.stop("ada");
         time.advance(Duration.ofSeconds(10));
 
         assertThat(outcome.join().status()).isEqualTo(Status.ABORTED);
@@ -228,11 +228,11 @@ class PdbGuardRunTest {
     }
 
     @Test
-    void aClusterThatDoesNotAnswerIsNamedAndNothingIsChanged() {
+    void unreachableClusterIsReportedAndNothingIsChanged() {
         withoutBudget("a");
         simulation.fleet().cluster("b").port().down();
 
-        StepOutcome outcome = done(fix());
+        StepOutcome outcome = run(fix());
 
         assertThat(outcome.status()).isEqualTo(Status.OPEN);
         assertThat(outcome.message()).contains("cluster b: list ").endsWith("nothing was changed");
@@ -240,7 +240,7 @@ class PdbGuardRunTest {
     }
 
     @Test
-    void refusesBadArgumentsTogether() {
+    void allArgumentErrorsAreReportedTogether() {
         assertThatThrownBy(() -> PdbGuardArgs.from(
                         Map.of("maxUnavailable", "0%", "failOn", List.of("none", "missin"), "fix", "perhaps")))
                 .isInstanceOf(BadArgumentsException.class)
@@ -252,14 +252,14 @@ class PdbGuardRunTest {
     }
 
     @Test
-    void theRightsOfTheExampleAreEnoughAndAllOfThemAreNeeded() {
+    void exampleRbacRulesAreSufficientAndMinimal() {
         Granted granted = new Granted("pdb-guard.yaml").in(server("a"), "shop").in(server("b"), "shop");
         PodDisruptionBudget owners = budgets("a").get(0);
         withoutBudget("a");
-        assertThat(done(Map.of("namespace", "shop", "app", "cart", "fix", true)).status())
+        assertThat(run(Map.of("namespace", "shop", "app", "cart", "fix", true)).status())
                 .as("made")
                 .isEqualTo(Status.SUCCESS);
-        assertThat(done(Map.of("namespace", "shop", "fix", true, "maxUnavailable", "30%"))
+        assertThat(run(Map.of("namespace", "shop", "fix", true, "maxUnavailable", "30%"))
                         .status())
                 .as("changed")
                 .isEqualTo(Status.SUCCESS);
@@ -273,7 +273,7 @@ class PdbGuardRunTest {
                                 .withNamespace("shop")
                                 .endMetadata()
                                 .build());
-        assertThat(done(fix()).status()).as("taken away").isEqualTo(Status.SUCCESS);
-        granted.assertAllOfItIsNeeded();
+        assertThat(run(fix()).status()).as("taken away").isEqualTo(Status.SUCCESS);
+        granted.assertAllPermissionsUsed();
     }
 }

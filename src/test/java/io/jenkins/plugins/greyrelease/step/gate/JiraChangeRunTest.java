@@ -37,9 +37,9 @@ class JiraChangeRunTest {
 
     private final VirtualTime time = new VirtualTime();
     private final FakeHost host = new FakeHost(new Fleet(List.of()), time);
-    private StandInJira server = at(new StandInJira(false, time));
+    private StandInJira server = connect(new StandInJira(false, time));
 
-    private StandInJira at(StandInJira jira) {
+    private StandInJira connect(StandInJira jira) {
         return at(jira, URL + "/", false);
     }
 
@@ -67,12 +67,12 @@ class JiraChangeRunTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aRunKeepsOneCommentAndBringsTheTicketToItsEnd(boolean cloud) {
-        server = at(new StandInJira(cloud, time)).has("CHG-12", "Approved");
-        StepOutcome begun = run(Map.of(
+    void runUpdatesOneCommentAndTransitionsTicketToDone(boolean cloud) {
+        server = connect(new StandInJira(cloud, time)).has("CHG-12", "Approved");
+        StepOutcome started = run(Map.of(
                 "issue", "CHG-12", "require", "approved", "transition", "In Progress", "comment", "release\nbegins"));
-        assertThat(begun.message()).isEmpty();
-        assertThat(begun.result())
+        assertThat(started.message()).isEmpty();
+        assertThat(started.result())
                 .isEqualTo(Map.of(
                         "issue", "CHG-12",
                         "status", "In Progress",
@@ -96,13 +96,13 @@ class JiraChangeRunTest {
 
     @ParameterizedTest
     @CsvSource({"false, false", "true, false", "false, true", "true, true"})
-    void customersOfAServiceDeskReadCommentsOnlyWhereThatIsConfigured(boolean cloud, boolean shown) {
-        server = at(new StandInJira(cloud, time), URL, shown).has("CHG-1", "Approved");
+    void serviceDeskCommentsArePublicOnlyIfConfigured(boolean cloud, boolean isPublic) {
+        server = at(new StandInJira(cloud, time), URL, isPublic).has("CHG-1", "Approved");
         run(Map.of("issue", "CHG-1", "comment", "one"));
         run(Map.of("issue", "CHG-1", "comment", "two"));
         assertThat(server.comments("CHG-1").get(0).path("body").toString()).contains("two");
         assertThat(server.comments("CHG-1").get(0).path("jsdPublic").asBoolean())
-                .isEqualTo(shown);
+                .isEqualTo(isPublic);
     }
 
     @Test
@@ -126,7 +126,7 @@ class JiraChangeRunTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aTicketIsCreatedOnceForARun(boolean cloud) {
-        server = at(new StandInJira(cloud, time));
+        server = connect(new StandInJira(cloud, time));
         Map<String, Object> arguments = Map.of("project", "CHG", "summary", "cart 1.4");
         assertThat(run(arguments).result()).containsEntry("issue", "CHG-1").containsEntry("status", "Open");
         assertThat(run(arguments).result()).containsEntry("issue", "CHG-1");
@@ -139,8 +139,8 @@ class JiraChangeRunTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aTransitionGetsTheFieldsThatItAsksFor(boolean cloud) {
-        server = at(new StandInJira(cloud, time)).has("CHG-1", "Approved");
+    void transitionIsSentWithItsRequiredFields(boolean cloud) {
+        server = connect(new StandInJira(cloud, time)).has("CHG-1", "Approved");
         server.requireResolution();
         run(Map.of("issue", "CHG-1", "transition", "In Progress", "transitionFields", Map.of("resolution", "done")));
         assertThat(failure(Map.of("issue", "CHG-1", "transition", "Done")))
@@ -156,8 +156,8 @@ class JiraChangeRunTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void longTextsOfANewTicketAreWrittenAsEachJiraWantsThem(boolean cloud) {
-        server = at(new StandInJira(cloud, time));
+    void multilineFieldsUseDocumentFormatOnlyInCloud(boolean cloud) {
+        server = connect(new StandInJira(cloud, time));
         Map<String, Object> fields = Map.of(
                 "description",
                 "one\ntwo",
@@ -170,16 +170,16 @@ class JiraChangeRunTest {
         assertThat(run(Map.of("project", "CHG", "summary", "cart 1.4", "fields", fields))
                         .message())
                 .isEmpty();
-        JsonNode made = server.fields("CHG-1");
-        assertThat(made.path("description").isObject()).isEqualTo(cloud);
-        assertThat(made.path("description").toString()).contains("one").contains("two");
-        assertThat(made.path("customfield_10010").isObject()).isEqualTo(cloud);
-        assertThat(made.path("customfield_10011").asText()).isEqualTo("short");
-        assertThat(made.at("/priority/name").asText()).isEqualTo("High");
+        JsonNode created = server.fields("CHG-1");
+        assertThat(created.path("description").isObject()).isEqualTo(cloud);
+        assertThat(created.path("description").toString()).contains("one").contains("two");
+        assertThat(created.path("customfield_10010").isObject()).isEqualTo(cloud);
+        assertThat(created.path("customfield_10011").asText()).isEqualTo("short");
+        assertThat(created.at("/priority/name").asText()).isEqualTo("High");
     }
 
     @Test
-    void aProjectWithoutLabelsSaysWhereToPutThem() {
+    void missingLabelsFieldIsReportedWithRemedy() {
         server.refuseLabels();
         assertThat(failure(Map.of("project", "CHG", "summary", "cart 1.4")))
                 .contains("400 Field 'labels' cannot be set. It is not on the appropriate screen, or unknown.")
@@ -187,25 +187,25 @@ class JiraChangeRunTest {
     }
 
     @Test
-    void aServiceAccountOfJiraCloudGoesByTheGatewayAndPeopleAreSentToTheSite() {
+    void cloudServiceAccountUsesGatewayAndLinksPointToSite() {
         server = new StandInJira(true, time).scoped().has("CHG-1", "Approved");
         server = at(server, URL + "/ex/jira/11223344-a1b2-3b33-c444-def123456789", false);
         assertThat(run(Map.of("issue", "CHG-1", "comment", "one")).result())
                 .containsEntry("url", "https://corp.atlassian.net/browse/CHG-1");
-        server = at(server);
+        server = connect(server);
         assertThat(failure(Map.of("issue", "CHG-1"))).contains("401", "check the credentials");
     }
 
     @Test
-    void aTicketThatJirasSearchDoesNotKnowYetIsNotCreatedTwice() {
-        server = at(new StandInJira(true, time));
+    void ticketNotYetIndexedIsNotCreatedTwice() {
+        server = connect(new StandInJira(true, time));
         Map<String, Object> arguments = Map.of("project", "CHG", "summary", "cart 1.4");
         run(arguments);
         host.notes.clear();
         run(arguments);
         assertThat(server.keys()).as("the step was called again").containsExactly("CHG-1");
         run(arguments);
-        host.news = RunNotifiers.nobody(time);
+        host.notifier = RunNotifiers.none(time);
         host.notes.put("ticket", "CHG-1");
         run(arguments);
         assertThat(server.keys()).as("the step goes on in another process").containsExactly("CHG-1");
@@ -220,23 +220,23 @@ class JiraChangeRunTest {
     }
 
     @Test
-    void ofLinesThatAreToldAtTheSameMomentNoneGetsLost() {
+    void concurrentCommentLinesAreAllKept() {
         server.has("CHG-1", "Approved");
         Jira jira = host.services().jira().orElseThrow();
-        List<CompletableFuture<Instant>> told = Stream.of("one", "two", "three")
-                .map(text -> jira.tell(false, "CHG-1", "r#1", "", text))
+        List<CompletableFuture<Instant>> writes = Stream.of("one", "two", "three")
+                .map(text -> jira.appendComment(false, "CHG-1", "r#1", "", text))
                 .toList();
-        time.runUntil(() -> told.stream().allMatch(CompletableFuture::isDone), Duration.ofMinutes(1));
+        time.runUntil(() -> writes.stream().allMatch(CompletableFuture::isDone), Duration.ofMinutes(1));
         assertThat(server.comments("CHG-1")).hasSize(1);
         assertThat(server.comments("CHG-1").get(0).path("body").asText()).containsSubsequence("one", "two", "three");
-        assertThat(told).extracting(CompletableFuture::join).isSorted().doesNotHaveDuplicates();
+        assertThat(writes).extracting(CompletableFuture::join).isSorted().doesNotHaveDuplicates();
         server.down(true);
-        CompletableFuture<Instant> inVain = jira.tell(false, "CHG-1", "r#1", "", "four");
-        CompletableFuture<Instant> after = jira.tell(false, "CHG-1", "r#1", "", "five");
-        time.runUntil(inVain::isDone, time.elapsed().plus(Duration.ofHours(1)));
+        CompletableFuture<Instant> failing = jira.appendComment(false, "CHG-1", "r#1", "", "four");
+        CompletableFuture<Instant> after = jira.appendComment(false, "CHG-1", "r#1", "", "five");
+        time.runUntil(failing::isDone, time.elapsed().plus(Duration.ofHours(1)));
         server.down(false);
         time.runUntil(after::isDone, time.elapsed().plus(Duration.ofHours(1)));
-        assertThat(inVain).isCompletedExceptionally();
+        assertThat(failing).isCompletedExceptionally();
         assertThat(after).isCompleted();
     }
 
@@ -295,7 +295,7 @@ class JiraChangeRunTest {
     }
 
     @Test
-    void theWaitThatJiraAsksForIsKept() {
+    void retryAfterIsHonoured() {
         server.has("CHG-1", "Approved");
         server.refuse(2);
         assertThat(run(Map.of("issue", "CHG-1")).status()).isEqualTo(Status.SUCCESS);
@@ -303,19 +303,19 @@ class JiraChangeRunTest {
     }
 
     @Test
-    void withoutAServerItIsRefused() {
+    void stepIsRejectedWithoutJira() {
         host.services = ExternalServices.NONE;
         assertThat(run(Map.of("issue", "CHG-1")).status()).isEqualTo(Status.REFUSED);
     }
 
     @Test
-    void stoppedItBeginsNothingNew() {
+    void stopPreventsFurtherWrites() {
         server.has("CHG-1", "Approved");
-        TaskRunner work = new TaskRunner(
+        TaskRunner runner = new TaskRunner(
                 JiraChangeArgs.from(Map.of("issue", "CHG-1", "comment", "x")), host, TaskRunner.Rules.NONE);
-        CompletableFuture<StepOutcome> outcome = work.start();
+        CompletableFuture<StepOutcome> outcome = runner.start();
         time.advance(Duration.ofMillis(30));
-        work.stop("Ann");
+        runner.stop("Ann");
         time.runUntil(outcome::isDone, Duration.ofMinutes(1));
         assertThat(outcome.join().status()).isEqualTo(Status.ABORTED);
         assertThat(server.writes()).isZero();

@@ -37,12 +37,12 @@ class LogGateRunTest {
     @BeforeEach
     void twoVersions() {
         host.variables.putAll(Map.of("GREY_RELEASE", "x7f2a", "GREY_CLUSTER", "gd9-a", "GREY_NAMESPACE", Rig.NS));
-        host.variables.put("GREY_STABLE_SELECTOR", runs("cart", 12, "cart:v1"));
-        host.variables.put("GREY_SELECTOR", runs("cart-x7f2a", 2, "cart:v2"));
+        host.variables.put("GREY_STABLE_SELECTOR", deploy("cart", 12, "cart:v1"));
+        host.variables.put("GREY_SELECTOR", deploy("cart-x7f2a", 2, "cart:v2"));
     }
 
     /** Creates a Deployment and returns the selector of its pods. */
-    private String runs(String name, int pods, String image) {
+    private String deploy(String name, int pods, String image) {
         cluster.server()
                 .create(
                         SimulatedCluster.OWNER,
@@ -72,7 +72,7 @@ class LogGateRunTest {
         return run(arguments, TaskRunner.Rules.NONE);
     }
 
-    private void broken(String image) {
+    private void makeLogErrors(String image) {
         cluster.images().set(image, ImageBehaviour.NORMAL.logsErrors());
         cluster.server().list(Kind.POD, Rig.NS, null).stream()
                 .filter(pod -> pod.getSpec().getContainers().get(0).getImage().equals(image))
@@ -87,9 +87,9 @@ class LogGateRunTest {
     }
 
     @Test
-    void versionsThatWriteTheSamePass() {
-        broken("cart:v1");
-        broken("cart:v2");
+    void versionsWithEqualErrorRatesPass() {
+        makeLogErrors("cart:v1");
+        makeLogErrors("cart:v2");
         StepOutcome outcome = run(Map.of("pattern", "ERROR"));
         assertThat(outcome.status()).as(outcome.message()).isEqualTo(Status.SUCCESS);
         assertThat(outcome.result())
@@ -99,8 +99,8 @@ class LogGateRunTest {
     }
 
     @Test
-    void errorsThatOnlyTheNewVersionWritesFailIt() {
-        broken("cart:v2");
+    void errorsOnlyInNewVersionFailGate() {
+        makeLogErrors("cart:v2");
         StepOutcome outcome = run(Map.of("pattern", "ERROR|FATAL"));
         assertThat(outcome.status()).isEqualTo(Status.FAILURE);
         assertThat(outcome.message())
@@ -118,14 +118,14 @@ class LogGateRunTest {
     }
 
     @Test
-    void theRightsOfTheExampleAreEnoughAndAllOfThemAreNeeded() {
+    void exampleRbacRulesAreSufficientAndMinimal() {
         Granted granted = new Granted("log-gate.yaml").in(cluster.server(), Rig.NS);
         assertThat(run(Map.of("pattern", "ERROR")).status()).isEqualTo(Status.SUCCESS);
-        granted.assertAllOfItIsNeeded();
+        granted.assertAllPermissionsUsed();
     }
 
     @Test
-    void aRightThatIsMissingIsSaidAtOnce() {
+    void missingPermissionIsReportedUpFront() {
         cluster.server().rbac().deny(SimulatedClusterPort.WHO, new Rbac.Rule("get", "pods/log", Rig.NS));
         StepOutcome outcome = run(Map.of("pattern", "ERROR"));
         assertThat(outcome.status()).isEqualTo(Status.REFUSED);
@@ -134,7 +134,7 @@ class LogGateRunTest {
     }
 
     @Test
-    void aRunReadsOnlyWhatItMayUse() {
+    void gateIsRejectedIfRulesForbidItOrOutsideRelease() {
         StepOutcome outcome = run(
                 Map.of("pattern", "ERROR"),
                 (namespace, clusters, pushes) -> List.of("not for you: " + namespace + " in " + clusters));
@@ -145,7 +145,7 @@ class LogGateRunTest {
     }
 
     @Test
-    void whatCannotBeSearchedForIsRefused() {
+    void missingInvalidOrMatchAllPatternIsRejected() {
         assertThatThrownBy(() -> LogGateArgs.from(Map.of())).hasMessageContaining("pattern");
         assertThatThrownBy(() -> LogGateArgs.from(Map.of("pattern", "(ERROR")))
                 .hasMessageContaining("must be a regular expression: Unclosed group");

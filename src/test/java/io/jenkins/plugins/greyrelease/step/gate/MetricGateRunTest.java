@@ -78,8 +78,8 @@ class MetricGateRunTest {
     }
 
     private StepOutcome run(Map<String, Object> arguments) {
-        TaskRunner work = new TaskRunner(MetricGateArgs.from(arguments), host, TaskRunner.Rules.NONE);
-        CompletableFuture<StepOutcome> outcome = work.start();
+        TaskRunner runner = new TaskRunner(MetricGateArgs.from(arguments), host, TaskRunner.Rules.NONE);
+        CompletableFuture<StepOutcome> outcome = runner.start();
         time.runUntil(outcome::isDone, time.elapsed().plus(Duration.ofHours(2)));
         return outcome.join();
     }
@@ -107,74 +107,78 @@ class MetricGateRunTest {
     }
 
     @Test
-    void eachEndHasAConsequenceOfItsOwn() {
+    void tooFewAndUnavailableHaveSeparateActions() {
         StepOutcome few = run(Map.of("minRequests", 100000, "onTooFew", "unstable"));
         assertThat(few.status()).isEqualTo(Status.UNSTABLE);
         assertThat(few.message()).contains("got 3000 requests and the old one 6000, and each needs 100000");
         server.down(true);
-        StepOutcome silent = run(Map.of("onUnavailable", "continue"));
-        assertThat(silent.status()).isEqualTo(Status.SUCCESS);
-        assertThat(silent.result()).containsEntry("verdict", "unavailable");
+        StepOutcome unavailable = run(Map.of("onUnavailable", "continue"));
+        assertThat(unavailable.status()).isEqualTo(Status.SUCCESS);
+        assertThat(unavailable.result()).containsEntry("verdict", "unavailable");
         assertThat(host.log).anyMatch(line -> line.contains("503") && line.endsWith("; retrying"));
     }
 
     /** Runs the gate until it requests approval. */
-    private CompletableFuture<StepOutcome> asking(TaskRunner work) {
-        CompletableFuture<StepOutcome> outcome = work.start();
-        time.runUntil(() -> !host.asked.isEmpty(), time.elapsed().plus(Duration.ofHours(2)));
+    private CompletableFuture<StepOutcome> runUntilApprovalRequest(TaskRunner runner) {
+        CompletableFuture<StepOutcome> outcome = runner.start();
+        time.runUntil(() -> !host.approvalRequests.isEmpty(), time.elapsed().plus(Duration.ofHours(2)));
         assertThat(outcome).isNotDone();
         return outcome;
     }
 
-    private TaskRunner asks() {
+    private TaskRunner runnerThatRequestsApproval() {
         return new TaskRunner(
                 MetricGateArgs.from(Map.of("minRequests", 100000, "onTooFew", "ask")), host, TaskRunner.Rules.NONE);
     }
 
     @Test
-    void whereItCannotDecidePeopleDo() {
-        CompletableFuture<StepOutcome> outcome = asking(asks());
-        assertThat(host.asked.keySet())
+    void undecidedGateRequestsApproval() {
+        CompletableFuture<StepOutcome> outcome = runUntilApprovalRequest(runnerThatRequestsApproval());
+        assertThat(host.approvalRequests.keySet())
                 .singleElement()
                 .asString()
                 .startsWith("the new version got 3000 requests and the old one 6000")
                 .endsWith("each needs 100000 to be judged (new: 0 of 3000 bad, 0.00 %, old: 0 of 6000 bad, 0.00 %)."
                         + " Continue?");
-        host.asked.values().iterator().next().complete(new StepOutcome(Status.SUCCESS, "", Map.of()));
+        host.approvalRequests.values().iterator().next().complete(new StepOutcome(Status.SUCCESS, "", Map.of()));
         assertThat(outcome.join().status()).isEqualTo(Status.SUCCESS);
         assertThat(outcome.join().result()).containsEntry("verdict", "too few").containsEntry("canaryRequests", "3000");
     }
 
     @Test
-    void aNoStopsTheRunAndAStopTakesTheQuestionBack() {
-        CompletableFuture<StepOutcome> outcome = asking(asks());
-        host.asked.values().iterator().next().complete(new StepOutcome(Status.ABORTED, "alice said no", Map.of()));
+    void noVoteAbortsRunAndStopCancelsApprovalRequest() {
+        CompletableFuture<StepOutcome> outcome = runUntilApprovalRequest(runnerThatRequestsApproval());
+        host.approvalRequests
+                .values()
+                .iterator()
+                .next()
+                .complete(new StepOutcome(Status.ABORTED, "alice said no", Map.of()));
         assertThat(outcome.join().status()).isEqualTo(Status.ABORTED);
         assertThat(outcome.join().message()).endsWith("; alice said no");
-        host.asked.clear();
+        host.approvalRequests.clear();
         host.notes.clear();
-        TaskRunner stopped = asks();
-        asking(stopped);
+        TaskRunner stopped = runnerThatRequestsApproval();
+        runUntilApprovalRequest(stopped);
         stopped.stop("bob");
-        assertThat(host.asked.values()).singleElement().matches(CompletableFuture::isCancelled);
+        assertThat(host.approvalRequests.values()).singleElement().matches(CompletableFuture::isCancelled);
     }
 
     @Test
-    void afterARestartItAsksWithoutMeasuringAgain() {
-        asking(asks());
-        String question = host.asked.keySet().iterator().next();
-        host.asked.clear();
+    void restartRepeatsApprovalRequestWithoutMeasuring() {
+        runUntilApprovalRequest(runnerThatRequestsApproval());
+        String question = host.approvalRequests.keySet().iterator().next();
+        host.approvalRequests.clear();
         Duration restart = time.elapsed();
-        asking(asks());
-        assertThat(host.asked).containsOnlyKeys(question);
+        runUntilApprovalRequest(runnerThatRequestsApproval());
+        assertThat(host.approvalRequests).containsOnlyKeys(question);
         assertThat(time.elapsed()).isEqualTo(restart);
     }
 
     @Test
-    void whereNoOldPodIsLeftItSaysThatNothingWasCompared() {
+    void verdictIsNotComparedIfNoOldPodIsLeft() {
         host.variables.put("GREY_STABLE_SELECTOR", "app=cart,pod-template-hash=");
         // The gate reads only the release's notes, which have no earlier measurement.
-        host.surrounding = (Release) Proxy.newProxyInstance(
+        host.enclosingRelease = (Release) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {Release.class}, (self, method, given) -> CheckNotes.NONE);
         StepOutcome outcome = run(Map.of());
         assertThat(outcome.status()).isEqualTo(Status.SUCCESS);
@@ -194,7 +198,7 @@ class MetricGateRunTest {
     }
 
     @Test
-    void aDryRunSaysWhatItWouldDoAndPasses() {
+    void dryRunLogsVerdictAndPasses() {
         server.errors(true);
         StepOutcome outcome = run(Map.of("dryRun", true));
         assertThat(outcome.status()).isEqualTo(Status.SUCCESS);
@@ -207,7 +211,7 @@ class MetricGateRunTest {
     }
 
     @Test
-    void aQueryThatIsWrongIsNotAskedAgain() {
+    void invalidQueryIsNotRetried() {
         StepOutcome outcome = run(Map.of("requests", "my_total{PODS", "bad", "my_total{PODS"));
         assertThat(outcome.status()).isEqualTo(Status.FAILURE);
         assertThat(outcome.message())
@@ -216,7 +220,7 @@ class MetricGateRunTest {
     }
 
     @Test
-    void credentialsThatGoMeanwhileEndIt() {
+    void deletedCredentialsEndGate() {
         credentialsGoneAt = Duration.ofMinutes(2);
         StepOutcome outcome = run(Map.of("onUnavailable", "unstable"));
         assertThat(outcome.status()).isEqualTo(Status.UNSTABLE);
@@ -224,7 +228,7 @@ class MetricGateRunTest {
     }
 
     @Test
-    void countersThatAreNotThereAreSaid() {
+    void missingCountersAreReported() {
         pods.clear();
         assertThat(run(Map.of()).message()).contains("check 'preset'");
     }

@@ -47,7 +47,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests {@code metricGate} with each kind of metrics server, with both correct and faulty responses. */
 class MetricSourcesTest {
     private static final String URL = "https://metrics.example";
-    private static final Duration TROUBLE = Duration.ofMinutes(3);
+    private static final Duration FAULT_DURATION = Duration.ofMinutes(3);
 
     private final VirtualTime time = new VirtualTime();
     private final List<Pod> pods = CountedPods.at(time.now());
@@ -76,10 +76,10 @@ class MetricSourcesTest {
                 .replaceAll("\"\\d+([.]\\d+)?\"", "\"+Inf\"")
                 .replaceAll("(count|requests|bad)\":\\d+", "$1\":1e999")));
 
-        private final UnaryOperator<HttpReply> breaks;
+        private final UnaryOperator<HttpReply> corrupt;
 
-        Trouble(UnaryOperator<HttpReply> breaks) {
-            this.breaks = breaks;
+        Trouble(UnaryOperator<HttpReply> corrupt) {
+            this.corrupt = corrupt;
         }
 
         private static String text(HttpReply reply) {
@@ -112,10 +112,10 @@ class MetricSourcesTest {
         }
     }
 
-    private StepOutcome run(String kind, Trouble trouble, Duration until, Map<String, Object> arguments) {
-        FakeNetwork network = new FakeNetwork(time).with(URL, call -> reply(kind, call, trouble, until));
+    private StepOutcome run(String kind, Trouble fault, Duration until, Map<String, Object> arguments) {
+        FakeNetwork network = new FakeNetwork(time).with(URL, call -> reply(kind, call, fault, until));
         RetryingClient client = new RetryingClient(
-                new LateNetwork(network, trouble == Trouble.LATE ? until : Duration.ZERO),
+                new LateNetwork(network, fault == Trouble.LATE ? until : Duration.ZERO),
                 time,
                 host.ids(),
                 RetryPolicy.USUAL);
@@ -139,16 +139,16 @@ class MetricSourcesTest {
                 "app=cart,pod-template-hash=79445f78",
                 "GREY_SELECTOR",
                 "app=cart,pod-template-hash=86b9c8f58f"));
-        TaskRunner work = new TaskRunner(MetricGateArgs.from(arguments), host, TaskRunner.Rules.NONE);
-        CompletableFuture<StepOutcome> outcome = work.start();
+        TaskRunner runner = new TaskRunner(MetricGateArgs.from(arguments), host, TaskRunner.Rules.NONE);
+        CompletableFuture<StepOutcome> outcome = runner.start();
         time.runUntil(outcome::isDone, time.elapsed().plus(Duration.ofHours(2)));
         return outcome.join();
     }
 
-    private HttpReply reply(String kind, HttpCall call, Trouble trouble, Duration until) {
+    private HttpReply reply(String kind, HttpCall call, Trouble fault, Duration until) {
         calls.add(call);
         HttpReply reply = edit.apply(server.site(kind).apply(call));
-        return time.elapsed().compareTo(until) < 0 ? trouble.breaks.apply(reply) : reply;
+        return time.elapsed().compareTo(until) < 0 ? fault.corrupt.apply(reply) : reply;
     }
 
     private static MetricServers servers(String name, String kind, RetryingClient client) {
@@ -163,7 +163,7 @@ class MetricSourcesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"prometheus", "elasticsearch", "skywalking", "http"})
-    void eachTellsAnEqualVersionFromAWorseOne(String kind) {
+    void eachSourceDistinguishesEqualFromWorseVersion(String kind) {
         StepOutcome equal = run(kind, Trouble.LATE, Duration.ZERO, Map.of("source", "own"));
         assertThat(equal.status()).as(equal.message()).isEqualTo(Status.SUCCESS);
         assertThat(equal.result()).containsEntry("verdict", "good").containsEntry("canaryBad", "0");
@@ -180,19 +180,19 @@ class MetricSourcesTest {
     static Stream<Arguments> troubles() {
         return Stream.of("prometheus", "elasticsearch", "skywalking", "http")
                 .flatMap(kind -> Arrays.stream(Trouble.values())
-                        .filter(trouble -> trouble != Trouble.PART || !kind.equals("http"))
+                        .filter(fault -> fault != Trouble.PART || !kind.equals("http"))
                         .map(trouble -> Arguments.of(kind, trouble)));
     }
 
     @ParameterizedTest
     @MethodSource("troubles")
-    void aTroubleIsNeitherSuccessNorFailure(String kind, Trouble trouble) {
+    void faultyResponsesAreNotCountedAsMeasurements(String kind, Trouble fault) {
         server.errors(true);
-        StepOutcome soonOver = run(kind, trouble, TROUBLE, Map.of());
-        assertThat(soonOver.result()).containsEntry("verdict", "worse");
-        assertThat(time.elapsed()).isGreaterThan(TROUBLE);
+        StepOutcome temporary = run(kind, fault, FAULT_DURATION, Map.of());
+        assertThat(temporary.result()).containsEntry("verdict", "worse");
+        assertThat(time.elapsed()).isGreaterThan(FAULT_DURATION);
         server.errors(false);
-        StepOutcome lasting = run(kind, trouble, Duration.ofDays(1), Map.of());
+        StepOutcome lasting = run(kind, fault, Duration.ofDays(1), Map.of());
         assertThat(lasting.status()).isEqualTo(Status.FAILURE);
         assertThat(lasting.result().get("verdict")).isIn("unavailable", "too few");
         assertThat(lasting.result()).containsEntry("canaryRequests", "0");
@@ -252,7 +252,7 @@ class MetricSourcesTest {
     }
 
     @Test
-    void whatAServerCannotTellIsRefusedBeforeItIsAsked() {
+    void unsupportedMetricIsRejectedBeforeAnyQuery() {
         Map<String, Object> slow = Map.of("metric", "latency", "slowerThan", "500ms");
         assertThat(run("skywalking", Trouble.LATE, Duration.ZERO, slow).message())
                 .startsWith("the source 'own' cannot tell: SkyWalking counts calls and errors of pods");
@@ -284,7 +284,7 @@ class MetricSourcesTest {
 
     private static String chosen(List<MetricServers> all, Optional<String> name) {
         try {
-            return MetricServers.chosen(all, name, MetricGateArgs.from(Map.of()).requests())
+            return MetricServers.select(all, name, MetricGateArgs.from(Map.of()).requests())
                     .name();
         } catch (IllegalStateException e) {
             return e.getMessage();

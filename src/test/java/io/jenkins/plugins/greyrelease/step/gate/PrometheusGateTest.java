@@ -104,7 +104,7 @@ class PrometheusGateTest {
             return this;
         }
 
-        void gives(String expected, String... parts) {
+        void expect(String expected, String... parts) {
             verdict = expected;
             message = List.of(parts);
         }
@@ -116,80 +116,80 @@ class PrometheusGateTest {
     }
 
     private static void http() {
-        new Scenario("no error series").both(HTTP, "code='200'", 9).gives("good", "0 of 2700 bad");
+        new Scenario("no error series").both(HTTP, "code='200'", 9).expect("good", "0 of 2700 bad");
         new Scenario("status classes")
                 .both(HTTP, "code='2xx'", 9)
                 .series(HTTP, NEW + ",code='5xx'", 1)
-                .gives("worse");
+                .expect("worse");
         new Scenario("another status label")
                 .both(HTTP, "status_code='200'", 9)
-                .gives("misconfigured", "code=~\"5..\"", "status_code (200)", "'statusLabel'");
+                .expect("misconfigured", "code=~\"5..\"", "status_code (200)", "'statusLabel'");
         new Scenario("a configured status label", "statusLabel", "status_code")
                 .both(HTTP, "status_code='200'", 9)
                 .series(HTTP, NEW + ",status_code='503'", 1)
-                .gives("worse");
+                .expect("worse");
         new Scenario("the new version renames the status label")
                 .series(HTTP, OLD + ",code='200'", 9)
                 .series(HTTP, OLD + ",code='500'", 1)
                 .series(HTTP, NEW + ",status='500'", 9)
-                .gives("misconfigured", "status (500)");
-        new Scenario("statuses that are no numbers").both(HTTP, "code='OK'", 9).gives("misconfigured", "code (OK)");
+                .expect("misconfigured", "status (500)");
+        new Scenario("statuses that are no numbers").both(HTTP, "code='OK'", 9).expect("misconfigured", "code (OK)");
         new Scenario("another pod label")
                 .series("jobs_total", "pod_name='pay-6d5f7b9c44-aaaaa'", 9)
                 .with("requests", "jobs_total{PODS}", "bad", "jobs_total{PODS,failed=\"yes\"}")
-                .gives("misconfigured", "pod_name (pay-6d5f7b9c44-aaaaa)", "'podLabel'");
+                .expect("misconfigured", "pod_name (pay-6d5f7b9c44-aaaaa)", "'podLabel'");
         new Scenario("configured labels", "podLabel", "k8s_pod", "namespaceLabel", "k8s_ns")
                 .series(HTTP, "k8s_ns='ID',k8s_" + OLD + ",code='200'", 9)
                 .series(HTTP, "k8s_ns='ID',k8s_" + NEW + ",code='500'", 9)
-                .gives("worse");
+                .expect("worse");
         new Scenario("only probes")
                 .series(HTTP, OLD + ",code='200',handler='/pay'", 9)
                 .series(HTTP, NEW + ",code='200',handler='/healthz'", 9)
-                .gives("too few", "got 0 requests");
+                .expect("too few", "got 0 requests");
         new Scenario("an app without requests at present")
                 .earlier(HTTP, "pod='pay-5b4c6d7f88-ccccc',code='200'")
-                .gives("too few");
+                .expect("too few");
         new Scenario("an old version without series")
                 .series(HTTP, NEW + ",code='200'", 9)
-                .gives("too few", "give the old version more traffic");
+                .expect("too few", "give the old version more traffic");
         new Scenario("an idle old version")
                 .series(HTTP, OLD + ",code='200'", 0)
                 .series(HTTP, NEW + ",code='200'", 9)
-                .gives("not compared");
+                .expect("not compared");
     }
 
     private static void presets() {
         new Scenario("spring: actuator", "preset", "spring")
                 .series(SPRING, OLD + ",status='200',uri='/pay'", 9)
                 .series(SPRING, NEW + ",status='200',uri='/actuator/health/**'", 9)
-                .gives("too few");
+                .expect("too few");
         new Scenario("spring: no response", "preset", "spring")
                 .both(SPRING, "status='200',uri='/pay'", 9)
                 .series(SPRING, NEW + ",status='UNKNOWN',uri='/pay'", 1)
-                .gives("worse");
+                .expect("worse");
         for (String failure : List.of("response_code='0'", "response_code='200',grpc_response_status='14'")) {
             new Scenario("istio: " + failure, "preset", "istio")
                     .both(ISTIO, "reporter='destination',response_code='200'", 9)
                     .series(ISTIO, NEW + ",reporter='destination'," + failure, 1)
-                    .gives("worse", "10.00 %");
+                    .expect("worse", "10.00 %");
         }
         new Scenario("istio: client errors and outgoing calls", "preset", "istio")
                 .both(ISTIO, "reporter='destination',response_code='200'", 9)
                 .series(ISTIO, NEW + ",reporter='destination',response_code='200',grpc_response_status='5'", 1)
                 .series(ISTIO, NEW + ",reporter='source',response_code='503'", 1)
-                .gives("good");
+                .expect("good");
         new Scenario("istio: no inbound series", "preset", "istio")
                 .both(ISTIO, "reporter='source',response_code='200'", 9)
-                .gives("misconfigured", "reporter (source)");
+                .expect("misconfigured", "reporter (source)");
         new Scenario("grpc", "preset", "grpc")
                 .both("grpc_server_handled_total", "grpc_service='pay.Pay',grpc_code='OK'", 9)
                 .both("grpc_server_handled_total", "grpc_service='grpc.health.v1.Health',grpc_code='OK'", 90)
                 .series("grpc_server_handled_total", NEW + ",grpc_service='pay.Pay',grpc_code='DeadlineExceeded'", 1)
-                .gives("worse", "10.00 %");
+                .expect("worse", "10.00 %");
         new Scenario("spring_grpc", "preset", "spring_grpc")
                 .both("grpc_server_processing_duration_seconds_count", "statusCode='OK'", 9)
                 .series("grpc_server_processing_duration_seconds_count", NEW + ",statusCode='DATA_LOSS'", 1)
-                .gives("worse");
+                .expect("worse");
     }
 
     private static void latency() {
@@ -199,21 +199,21 @@ class PrometheusGateTest {
                 .both(istio + "_bucket", "reporter='destination',le='1000.0'", 9)
                 .series(istio + "_count", NEW + ",reporter='source'", 5)
                 .series(istio + "_bucket", NEW + ",reporter='source',le='1000.0'", 0)
-                .gives("good", "new: 300 of 3000 bad");
+                .expect("good", "new: 300 of 3000 bad");
         String http = "http_request_duration_seconds";
         new Scenario("latency: no such bucket", "metric", "latency", "slowerThan", "300ms")
                 .both(http + "_count", "code='200'", 9)
                 .both(http + "_bucket", "le='0.25'", 9)
                 .both(http + "_bucket", "le='0.5'", 9)
-                .gives("misconfigured", "le (0.25, 0.5)", "'slowerThan'");
+                .expect("misconfigured", "le (0.25, 0.5)", "'slowerThan'");
         new Scenario("latency: the old version lacks the bucket", "metric", "latency", "slowerThan", "250ms")
                 .both(http + "_count", "code='200'", 9)
                 .series(http + "_bucket", OLD + ",le='0.2'", 9)
                 .series(http + "_bucket", NEW + ",le='0.25'", 3)
-                .gives("misconfigured", "le (0.2)");
+                .expect("misconfigured", "le (0.2)");
         new Scenario("latency: no histogram", "preset", "spring", "metric", "latency", "slowerThan", "250ms")
                 .both(SPRING, "status='200'", 9)
-                .gives("misconfigured", "has no metric http_server_requests_seconds_bucket", SPRING);
+                .expect("misconfigured", "has no metric http_server_requests_seconds_bucket", SPRING);
     }
 
     private static Scenario custom(String name, String bad) {
@@ -222,17 +222,17 @@ class PrometheusGateTest {
     }
 
     private static void customCounters() {
-        custom("no failures", "calls_total{PODS,result=\"failed\"}").gives("good");
-        custom("wrong label", "calls_total{PODS,outcome=\"failed\"}").gives("misconfigured", "result (ok)");
-        custom("wrong form of status", "calls_total{PODS,http=\"5xx\"}").gives("misconfigured", "http (200)");
-        custom("OpenTelemetry", "calls_total{PODS,error_type!=\"\"}").gives("good");
-        custom("wrong negated label", "calls_total{PODS,outcome!=\"ok\"}").gives("misconfigured", "every request");
+        custom("no failures", "calls_total{PODS,result=\"failed\"}").expect("good");
+        custom("wrong label", "calls_total{PODS,outcome=\"failed\"}").expect("misconfigured", "result (ok)");
+        custom("wrong form of status", "calls_total{PODS,http=\"5xx\"}").expect("misconfigured", "http (200)");
+        custom("OpenTelemetry", "calls_total{PODS,error_type!=\"\"}").expect("good");
+        custom("wrong negated label", "calls_total{PODS,outcome!=\"ok\"}").expect("misconfigured", "every request");
         custom("wrong metric", "call_erors_total{PODS}")
                 .both("call_errors_total", "kind='io'", 0)
-                .gives("misconfigured", "has no metric call_erors_total", "call_errors_total");
+                .expect("misconfigured", "has no metric call_erors_total", "call_errors_total");
         custom("a counter that appears at the first error", "call_failures_total{PODS}")
                 .earlier("call_failures_total", "pod='pay-5b4c6d7f88-ccccc'")
-                .gives("good");
+                .expect("good");
     }
 
     /** The release has finished in west, and the new version is worse in east. */
@@ -247,18 +247,18 @@ class PrometheusGateTest {
     }
 
     private static void clusters() {
-        twoClusters("the cluster label", "cluster", "east").gives("worse", "5.00 %");
-        twoClusters("another cluster label", "site", "east").gives("misconfigured", "'clusterLabel'");
+        twoClusters("the cluster label", "cluster", "east").expect("worse", "5.00 %");
+        twoClusters("another cluster label", "site", "east").expect("misconfigured", "'clusterLabel'");
         twoClusters("a configured cluster label", "site", "east", "clusterLabel", "site")
-                .gives("worse");
-        twoClusters("another cluster name", "cluster", "prod-1").gives("misconfigured", "found: prod-1, west");
+                .expect("worse");
+        twoClusters("another cluster name", "cluster", "prod-1").expect("misconfigured", "found: prod-1, west");
         twoClusters("a cluster name from the fleet", "cluster", "prod-1")
                 .fleet("[{name: east, labels: {cluster: prod-1}}, {name: west}]")
-                .gives("worse");
+                .expect("worse");
         new Scenario("only another cluster has series")
                 .fleet("[{name: east}, {name: west}]")
                 .both(HTTP, "cluster='west',code='200'", 9)
-                .gives("too few");
+                .expect("too few");
     }
 
     private static Scenario traefik(String name, String label, String code, String... arguments) {
@@ -272,20 +272,20 @@ class PrometheusGateTest {
     }
 
     private static void services() {
-        traefik("bad gateway", "service", "502").gives("worse", "10.00 %");
-        traefik("gRPC UNAVAILABLE", "service", "14").gives("worse");
-        traefik("not found", "service", "404").gives("good", "new: 0 of 3000 bad");
-        traefik("a renamed label", "exported_service", "502").gives("misconfigured", "exported_service (");
+        traefik("bad gateway", "service", "502").expect("worse", "10.00 %");
+        traefik("gRPC UNAVAILABLE", "service", "14").expect("worse");
+        traefik("not found", "service", "404").expect("good", "new: 0 of 3000 bad");
+        traefik("a renamed label", "exported_service", "502").expect("misconfigured", "exported_service (");
         traefik("a configured label", "exported_service", "502", "serviceLabel", "exported_service")
-                .gives("worse");
+                .expect("worse");
         new Scenario("istio_service", "preset", "istio_service")
                 .series(ISTIO, "reporter='source',destination_service_name='pay-stable-ID',response_code='200'", 9)
                 .series(ISTIO, "reporter='source',destination_service_name='pay-canary-ID',response_code='503'", 9)
-                .gives("worse");
+                .expect("worse");
         new Scenario("custom by Service", "requests", "rq{SERVICES}", "bad", "rq{SERVICES,class=\"5\"}")
                 .series("rq", "service='shop_pay-stable-ID_80',class='2'", 9)
                 .series("rq", "service='shop_pay-canary-ID_80',class='5'", 9)
-                .gives("worse");
+                .expect("worse");
     }
 
     @BeforeAll
@@ -347,8 +347,10 @@ class PrometheusGateTest {
         GateReplay result = GateReplay.of(
                         args, List.of(metrics), RecordedSeries.BEGIN.plusSeconds(60), scheduler, System.out::println)
                 .get(LastResort.MINUTES, TimeUnit.MINUTES);
-        assertThat(result.verdict()).as("%s: %s", scenario, result.words()).isEqualTo(scenario.verdict);
-        scenario.message.forEach(part -> assertThat(result.words()).contains(part));
+        assertThat(result.verdict())
+                .as("%s: %s", scenario, result.description())
+                .isEqualTo(scenario.verdict);
+        scenario.message.forEach(part -> assertThat(result.description()).contains(part));
     }
 
     @Test

@@ -44,15 +44,15 @@ class RealPrometheusTest {
     private static final int EQUAL = 1000;
     private static final int WORSE = 200;
     /** At a false alarm rate of 1%, only one in 1,000 runs of 1,000 releases exceeds 21 alarms. */
-    private static final int BOUND = 21;
+    private static final int MAX_FALSE_ALARMS = 21;
 
-    private static final int AT_ONCE = 8;
+    private static final int PARALLELISM = 8;
     private static final int REQUESTS = 20;
     private static final Duration MEASURE = Duration.ofMinutes(10);
     private static final Duration EVERY = Duration.ofSeconds(30);
 
     @TempDir
-    static Path folder;
+    static Path directory;
 
     private final MetricGateArgs args =
             MetricGateArgs.from(Map.of("measure", MEASURE.toSeconds() + "s", "every", EVERY.toSeconds() + "s"));
@@ -64,7 +64,7 @@ class RealPrometheusTest {
         long seed = Long.getLong("grey.seed", 20261222);
         List<RecordedRelease> equal = releases(new SplittableRandom(seed), "equal", EQUAL, 1);
         List<RecordedRelease> worse = releases(new SplittableRandom(seed + 1), "worse", WORSE, 2);
-        Path history = folder.resolve("history");
+        Path history = directory.resolve("history");
         try (Writer out = Files.newBufferedWriter(history)) {
             out.write("# TYPE http_requests counter\n");
             for (RecordedRelease each : equal) {
@@ -75,7 +75,7 @@ class RealPrometheusTest {
             }
             out.write("# EOF\n");
         }
-        try (DebianPrometheus server = DebianPrometheus.start(Path.of(programs), folder, history);
+        try (DebianPrometheus server = DebianPrometheus.start(Path.of(programs), directory, history);
                 LiveScheduler scheduler = new LiveScheduler(2, Throwable::printStackTrace)) {
             MetricServer client = new MetricServer(
                     server.url(),
@@ -90,10 +90,10 @@ class RealPrometheusTest {
             List<GateReplay> passed = replayed(equal, client, scheduler);
             List<GateReplay> stopped = replayed(worse, client, scheduler);
             System.out.println("seed " + seed);
-            told("metricGate", passed, stopped);
+            printResults("metricGate", passed, stopped);
             threshold(equal, worse, alarms(stopped));
             assertThat(passed.stream().map(GateReplay::verdict).distinct()).containsOnly("good", "worse");
-            assertThat(alarms(passed)).as("false alarms, seed %d", seed).isLessThanOrEqualTo(BOUND);
+            assertThat(alarms(passed)).as("false alarms, seed %d", seed).isLessThanOrEqualTo(MAX_FALSE_ALARMS);
         }
     }
 
@@ -107,9 +107,9 @@ class RealPrometheusTest {
     private List<GateReplay> replayed(List<RecordedRelease> releases, MetricServer server, LiveScheduler scheduler)
             throws Exception {
         List<GateReplay> all = new ArrayList<>();
-        for (int i = 0; i < releases.size(); i += AT_ONCE) {
+        for (int i = 0; i < releases.size(); i += PARALLELISM) {
             List<CompletableFuture<GateReplay>> some =
-                    releases.subList(i, Math.min(i + AT_ONCE, releases.size())).stream()
+                    releases.subList(i, Math.min(i + PARALLELISM, releases.size())).stream()
                             .map(release -> GateReplay.of(
                                     args,
                                     List.of(new VersionMetrics(
@@ -139,9 +139,9 @@ class RealPrometheusTest {
                 replays.stream().filter(each -> each.verdict().equals("worse")).count();
     }
 
-    private static void told(String what, List<GateReplay> equal, List<GateReplay> worse) {
+    private static void printResults(String label, List<GateReplay> equal, List<GateReplay> worse) {
         line(
-                what,
+                label,
                 alarms(equal),
                 worse.stream()
                         .filter(each -> each.verdict().equals("worse"))
@@ -149,27 +149,27 @@ class RealPrometheusTest {
                         .toList());
     }
 
-    private static void line(String what, int alarms, List<Long> requests) {
+    private static void line(String label, int alarms, List<Long> requests) {
         List<Long> sorted = requests.stream().sorted().toList();
         System.out.printf(
                 "%-50s %4d of %d false alarms, %3d of %d stopped, half of them within %d requests of the new version%n",
-                what, alarms, EQUAL, sorted.size(), WORSE, sorted.isEmpty() ? 0 : sorted.get(sorted.size() / 2));
+                label, alarms, EQUAL, sorted.size(), WORSE, sorted.isEmpty() ? 0 : sorted.get(sorted.size() / 2));
     }
 
     /** A reading of the new version alone: its error rate in the last minute. */
     private record Look(double errors, long requests) {}
 
-    private static List<Look> looks(RecordedRelease release) {
-        int begin = (int) Measurement.WARM_UP.toSeconds();
-        List<Look> looks = new ArrayList<>();
-        for (int second = begin + 60; second <= begin + MEASURE.toSeconds(); second += (int) EVERY.toSeconds()) {
+    private static List<Look> readings(RecordedRelease release) {
+        int start = (int) Measurement.WARM_UP.toSeconds();
+        List<Look> readings = new ArrayList<>();
+        for (int second = start + 60; second <= start + MEASURE.toSeconds(); second += (int) EVERY.toSeconds()) {
             Sample before = release.canaryAt(second - 60);
             Sample now = release.canaryAt(second);
-            looks.add(new Look(
+            readings.add(new Look(
                     (double) (now.errors() - before.errors()) / (now.requests() - before.requests()),
-                    now.requests() - release.canaryAt(begin).requests()));
+                    now.requests() - release.canaryAt(start).requests()));
         }
-        return looks;
+        return readings;
     }
 
     /** The thresholds are chosen with hindsight from these releases, so no real threshold could do better. */
@@ -181,23 +181,25 @@ class RealPrometheusTest {
 
     private static List<Double> highest(List<RecordedRelease> releases) {
         return releases.stream()
-                .map(release ->
-                        looks(release).stream().mapToDouble(Look::errors).max().orElseThrow())
+                .map(release -> readings(release).stream()
+                        .mapToDouble(Look::errors)
+                        .max()
+                        .orElseThrow())
                 .sorted()
                 .toList();
     }
 
-    private static void limit(String what, double limit, List<RecordedRelease> equal, List<RecordedRelease> worse) {
+    private static void limit(String label, double limit, List<RecordedRelease> equal, List<RecordedRelease> worse) {
         line(
-                String.format("%s (%.1f %% errors)", what, 100 * limit),
+                String.format("%s (%.1f %% errors)", label, 100 * limit),
                 stopped(equal, limit).size(),
                 stopped(worse, limit));
     }
 
     private static List<Long> stopped(List<RecordedRelease> releases, double limit) {
         return releases.stream()
-                .flatMap(release -> looks(release).stream()
-                        .filter(look -> look.errors() > limit)
+                .flatMap(release -> readings(release).stream()
+                        .filter(reading -> reading.errors() > limit)
                         .limit(1))
                 .map(Look::requests)
                 .toList();

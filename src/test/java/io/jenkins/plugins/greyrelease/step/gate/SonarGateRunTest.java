@@ -31,7 +31,7 @@ class SonarGateRunTest {
     private final VirtualTime time = new VirtualTime();
     private final StandInSonar server = new StandInSonar(time);
     private final FakeHost host = new FakeHost(new Fleet(List.of()), time);
-    private TaskRunner work;
+    private TaskRunner runner;
 
     SonarGateRunTest() {
         RetryingClient client = new RetryingClient(
@@ -42,9 +42,9 @@ class SonarGateRunTest {
     }
 
     private CompletableFuture<StepOutcome> start(Map<String, Object> arguments) {
-        work = new TaskRunner(
+        runner = new TaskRunner(
                 SonarGateArgs.from(arguments), host, (namespace, clusters, pushes) -> List.of("no releases here"));
-        return work.start();
+        return runner.start();
     }
 
     private StepOutcome run(Map<String, Object> arguments) {
@@ -63,7 +63,7 @@ class SonarGateRunTest {
     }
 
     @Test
-    void ofSeveralReportsInTheWorkspaceTheOneThatWasSentLastCounts() {
+    void lastSubmittedOfSeveralReportsIsUsed() {
         host.files.put(
                 "target/sonar/report-task.txt",
                 "projectKey=cart\nceTaskId=" + server.analyse("cart", "", "", ProjectStatusResponse.Status.OK));
@@ -78,7 +78,7 @@ class SonarGateRunTest {
     }
 
     @Test
-    void reportsThatWereSentTogetherAreRefused() {
+    void reportsSubmittedInSameSecondAreRejected() {
         host.files.put("target/sonar/report-task.txt", "projectKey=cart\nceTaskId=" + failing());
         host.files.put(".scannerwork/report-task.txt", "projectKey=cart\nceTaskId=" + failing());
         assertThat(run(Map.of()).message())
@@ -108,7 +108,7 @@ class SonarGateRunTest {
     }
 
     @Test
-    void thePipelineMayDecideByItself() {
+    void onFailureContinueOrUnstableDoesNotFailStep() {
         StepOutcome outcome = run(Map.of("task", failing(), "onFailure", "continue"));
         assertThat(outcome.status()).isEqualTo(Status.SUCCESS);
         assertThat(outcome.result())
@@ -127,7 +127,7 @@ class SonarGateRunTest {
     }
 
     @Test
-    void whatTheScannerLeftBehindIsFoundWhereScannersLeaveIt() {
+    void scannerReportIsReadFromDefaultOrGivenPath() {
         String id = server.analyse("cart", "", "", ProjectStatusResponse.Status.OK);
         String report = "projectKey=cart\nserverUrl=https\\://sonar.example\nceTaskId=" + id + "\n";
         host.files.put("build/sonar/report-task.txt", report);
@@ -142,7 +142,7 @@ class SonarGateRunTest {
     }
 
     @Test
-    void withNothingNamedAndNothingLeftBehindItSaysWhatToGive() {
+    void missingProjectTaskAndReportFailsWithRemedy() {
         StepOutcome outcome = run(Map.of());
         assertThat(outcome.status()).isEqualTo(Status.FAILURE);
         assertThat(outcome.message())
@@ -152,7 +152,7 @@ class SonarGateRunTest {
     }
 
     @Test
-    void withoutAServerItIsRefused() {
+    void stepIsRejectedWithoutSonarQube() {
         host.services = ExternalServices.NONE;
         StepOutcome outcome = run(Map.of("project", "cart"));
         assertThat(outcome.status()).isEqualTo(Status.REFUSED);
@@ -173,7 +173,7 @@ class SonarGateRunTest {
     }
 
     @Test
-    void aGateThatCameWhileNobodyAskedCountsThoughItsTimeIsUp() {
+    void gateIsReadAfterRestartEvenPastDeadline() {
         server.faults().stuck(true);
         Map<String, Object> arguments = Map.of("task", failing(), "onFailure", "continue", "timeout", "30m");
         start(arguments);
@@ -183,12 +183,13 @@ class SonarGateRunTest {
     }
 
     @Test
-    void itIsStoppedAtOnce() {
+    void stopAbortsImmediately() {
         server.faults().stuck(true);
         CompletableFuture<StepOutcome> outcome = start(Map.of("task", failing()));
         time.advance(Duration.ofSeconds(10));
-        assertThat(work.status()).isEqualTo("waits for the quality gate of task AX-task-1: task AX-task-1 is PENDING");
-        work.stop("Ann");
+        assertThat(runner.status())
+                .isEqualTo("waits for the quality gate of task AX-task-1: task AX-task-1 is PENDING");
+        runner.stop("Ann");
         assertThat(outcome.join().status()).isEqualTo(Status.ABORTED);
         time.advance(Duration.ofSeconds(1));
         assertThat(time.next()).isEmpty();

@@ -18,14 +18,14 @@ class TicketTransitionsTest {
     }
 
     @Test
-    void aTextIsWhatIsDoneAtOnce() {
+    void plainStringIsStartTransition() {
         assertThat(read("Start, please"))
                 .isEqualTo(new TicketTransitions(Optional.of("Start, please"), none(), none()));
         assertThat(read(31)).isEqualTo(new TicketTransitions(Optional.of("31"), none(), none()));
     }
 
     @Test
-    void aMapSaysWhatIsDoneWhen() {
+    void mapSetsStartSuccessAndFailureTransitions() {
         assertThat(read(Map.of("start", "In Progress", "success", "Done", "failure", 41)))
                 .isEqualTo(new TicketTransitions(Optional.of("In Progress"), Optional.of("Done"), Optional.of("41")));
         assertThat(read(Map.of("success", "Done")))
@@ -33,7 +33,7 @@ class TicketTransitionsTest {
     }
 
     @Test
-    void aFormSaysTheSameInOneText() {
+    void formNotationSetsAllTransitions() {
         assertThat(read("start=In Progress, success = Done, and dusted,failure=Failed"))
                 .isEqualTo(new TicketTransitions(
                         Optional.of("In Progress"), Optional.of("Done, and dusted"), Optional.of("Failed")));
@@ -41,12 +41,12 @@ class TicketTransitionsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"success=", "start=a, start=b"})
-    void whatIsNoneOfTheseIsRefused(String text) {
+    void invalidFormNotationIsRejected(String text) {
         assertThatThrownBy(() -> read(text)).hasMessageContaining("transition: '" + text + "': ");
     }
 
     @Test
-    void aMapOfSomethingElseIsRefused() {
+    void invalidMapOrListIsRejected() {
         assertThatThrownBy(() -> read(Map.of("begin", "x")))
                 .hasMessageContaining("must be text, or a map with some of start, success and failure");
         assertThatThrownBy(() -> read(Map.of("start", List.of("x")))).hasMessageContaining("must be text, or a map");

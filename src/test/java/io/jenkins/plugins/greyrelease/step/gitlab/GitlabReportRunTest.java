@@ -36,7 +36,7 @@ class GitlabReportRunTest {
     }
 
     /** Configures an unreachable GitLab, which is enough because the step sends no request. */
-    private void configured() {
+    private void configureGitLab() {
         RetryingClient client = new RetryingClient(new FakeNetwork(time), time, host.ids(), RetryPolicy.USUAL);
         GitLab gitlab = new GitLab("https://gitlab.example", ServiceLogin.Anonymous::new, client);
         host.services = new ExternalServices(
@@ -45,7 +45,7 @@ class GitlabReportRunTest {
 
     @Test
     void projectAndCommitAreThoseOfTheCheckout() {
-        configured();
+        configureGitLab();
         host.files.put(".git/config", "[remote \"origin\"]\n\turl = https://me:secret@gitlab.example/shop/cart.git\n");
         host.files.put(".git/HEAD", COMMIT + "\n");
         assertThat(run(Map.of()).result()).isEqualTo(Map.of("project", "shop/cart", "commit", COMMIT));
@@ -59,7 +59,7 @@ class GitlabReportRunTest {
 
     @Test
     void withoutACheckoutBothMustBeGiven() {
-        configured();
+        configureGitLab();
         StepOutcome outcome = run(Map.of("project", "shop/cart"));
         assertThat(outcome.status()).isEqualTo(Status.FAILURE);
         assertThat(outcome.message())
@@ -70,14 +70,14 @@ class GitlabReportRunTest {
     }
 
     @Test
-    void withoutAGitLabItSaysWhereToConfigureOne() {
+    void stepIsRejectedWithoutGitLab() {
         StepOutcome outcome = run(Map.of("project", "shop/cart", "commit", "main"));
         assertThat(outcome.status()).isEqualTo(Status.REFUSED);
         assertThat(outcome.message()).startsWith("no GitLab is configured; give its address and a token (in Jenkins:");
     }
 
     @Test
-    void wrongArgumentsAreRefused() {
+    void invalidArgumentsAreRejected() {
         assertThatThrownBy(() -> GitlabReportArgs.from(Map.of("project", "cart", "commit", "HEAD~1", "branch", "x")))
                 .hasMessageContaining("project: 'cart': must be the path of a project with its groups")
                 .hasMessageContaining("commit: 'HEAD~1': must be the id of a commit")

@@ -18,17 +18,17 @@ import org.junit.jupiter.api.Test;
 class HpaPolicyArgsTest {
 
     @Test
-    void whatIsNotGivenIsAsTheSeedOfThisProjectHadIt() {
+    void omittedArgumentsGetDefaults() {
         HpaPolicyArgs args = HpaPolicyArgs.from(Map.of("app", "cart", "min", 3, "max", "30", "cpu", 60));
         assertThat(args.policy().rules()).isEqualTo(ScalingRules.within(3, 30));
         assertThat(args.policy().namespace()).isEqualTo("default");
         assertThat(args.dryRun()).isFalse();
         assertThat(args.shrink()).isEqualTo(HpaPolicyArgs.Shrink.ALLOW);
-        assertThat(args.doubts()).isEmpty();
+        assertThat(args.warnings()).isEmpty();
     }
 
     @Test
-    void everythingGivenIsTaken() {
+    void explicitArgumentsAreParsed() {
         HpaPolicyArgs args = HpaPolicyArgs.from(Map.ofEntries(
                 Map.entry("app", "cart"),
                 Map.entry("namespace", "shop"),
@@ -49,7 +49,7 @@ class HpaPolicyArgsTest {
     }
 
     @Test
-    void everythingThatIsWrongIsSaidTogether() {
+    void allArgumentErrorsAreReportedTogether() {
         BadArgumentsException bad = catchThrowableOfType(
                 BadArgumentsException.class,
                 () -> HpaPolicyArgs.from(Map.of(
@@ -78,14 +78,14 @@ class HpaPolicyArgsTest {
     }
 
     @Test
-    void withoutAMetricThereIsNothingToScaleBy() {
+    void atLeastOneMetricIsRequired() {
         BadArgumentsException bad = catchThrowableOfType(
                 BadArgumentsException.class, () -> HpaPolicyArgs.from(Map.of("app", "cart", "min", 1, "max", 3)));
         assertThat(bad.problems()).singleElement().asString().contains("cpu, memory, metrics: none is given");
     }
 
     @Test
-    void theRulesBecomeBehavior() {
+    void scalingRulesAreConvertedToHpaBehavior() {
         HorizontalPodAutoscaler hpa = HpaPolicyArgs.from(
                         Map.of("app", "cart", "namespace", "shop", "min", 3, "max", 30, "cpu", "60%"))
                 .policy()

@@ -74,11 +74,11 @@ class HpaPolicyRunTest {
                 .toList();
     }
 
-    private void refused(String... words) {
+    private void assertRejected(String... expectedParts) {
         List<String> before = versions();
         StepOutcome outcome = run();
         assertThat(outcome.status()).isEqualTo(Status.REFUSED);
-        assertThat(outcome.message()).startsWith("nothing was changed: ").contains(words);
+        assertThat(outcome.message()).startsWith("nothing was changed: ").contains(expectedParts);
         assertThat(versions()).as("no cluster is touched").isEqualTo(before);
     }
 
@@ -90,7 +90,7 @@ class HpaPolicyRunTest {
     }
 
     @Test
-    void itIsCreatedInEveryClusterAndWorks() {
+    void hpaIsCreatedInEveryCluster() {
         StepOutcome outcome = run();
         assertThat(outcome.status()).isEqualTo(Status.SUCCESS);
         assertThat(actions(outcome)).containsExactly("gd9-a created", "nh-a created");
@@ -101,7 +101,7 @@ class HpaPolicyRunTest {
     }
 
     @Test
-    void doneAgainItWritesNothing() {
+    void rerunWritesNothing() {
         run();
         time.advance(Duration.ofMinutes(1));
         String version = hpa(first).getMetadata().getResourceVersion();
@@ -111,12 +111,12 @@ class HpaPolicyRunTest {
     }
 
     @Test
-    void aControllerThatWritesMeanwhileHoldsNothingUp() {
+    void dryRunConflictsAreRetried() {
         run();
         arguments.put("max", 40);
         FaultyCluster busy = new FaultyCluster(fleet.fleet().members().get(0).cluster(), time, new SplittableRandom(2));
         AtomicInteger conflicts = new AtomicInteger();
-        busy.begin(Fault.always(
+        busy.start(Fault.always(
                 call -> call.dryRun() && call.kind().equals(Kind.HPA) && conflicts.incrementAndGet() < 3,
                 Fault.conflict()));
         FleetMember member = new FleetMember(fleet.fleet().members().get(0).spec(), busy);
@@ -127,7 +127,7 @@ class HpaPolicyRunTest {
     }
 
     @Test
-    void aMaximumBelowWhatRunsIsSaidWithNumbers() {
+    void maximumBelowRunningPodsIsLoggedWithCounts() {
         arguments.put("min", 1);
         arguments.put("max", 3);
         assertThat(run().status()).isEqualTo(Status.SUCCESS);
@@ -137,7 +137,7 @@ class HpaPolicyRunTest {
     }
 
     @Test
-    void whatAMaximumTakesAwayIsSaidInTheDryRunToo() {
+    void dryRunAlsoLogsMaximumBelowRunningPods() {
         arguments.putAll(Map.of("min", 1, "max", 3, "dryRun", true));
         assertThat(run().status()).isEqualTo(Status.SUCCESS);
         assertThat(host.log).anyMatch(line -> line.startsWith("[nh-a] max: 3 is less than the 4 pods that run now"));
@@ -145,16 +145,17 @@ class HpaPolicyRunTest {
     }
 
     @Test
-    void aMaximumBelowWhatRunsIsRefusedOnRequest() {
+    void shrinkRefuseRejectsMaximumBelowRunningPods() {
         arguments.putAll(Map.of("min", 1, "max", 3, "shrink", "refuse"));
         first.server().scale("someone", Kind.DEPLOYMENT, "shop", "cart", 3);
-        refused("cluster nh-a: max: 3 is less than the 4 pods that run now: the autoscaler would take 1 of them away");
+        assertRejected(
+                "cluster nh-a: max: 3 is less than the 4 pods that run now: the autoscaler would take 1 of them away");
         arguments.put("max", 4);
         assertThat(actions(run())).containsExactly("gd9-a created", "nh-a created");
     }
 
     @Test
-    void podsThatTheAutoscalerTakesAwayAnywayAreNoReasonToRefuse() {
+    void podsAboveExistingMaximumDoNotCauseRejection() {
         arguments.putAll(Map.of("min", 1, "max", 4, "shrink", "refuse"));
         run();
         first.server().scale("someone", Kind.DEPLOYMENT, "shop", "cart", 6);
@@ -164,7 +165,7 @@ class HpaPolicyRunTest {
     }
 
     @Test
-    void podsThatCameWhileAWriteWasDecidedAnewAreNotTakenAwayUnsaid() {
+    void shrinkIsCheckedAgainAfterConflict() {
         run();
         arguments.putAll(Map.of("min", 1, "max", 4, "shrink", "refuse"));
         HpaPolicyArgs args = HpaPolicyArgs.from(arguments);
@@ -182,14 +183,14 @@ class HpaPolicyRunTest {
     }
 
     @Test
-    void aNumberThatMayHaveLostItsUnitIsSaidBeforeAnythingElse() {
+    void suspiciousUnitlessNumberIsWarnedAboutFirst() {
         arguments.put("cpu", "400");
         run();
         assertThat(host.log.get(0)).startsWith("cpu: '400' is read as 400% of what the pods request");
     }
 
     @Test
-    void onlyWhatDiffersIsChangedAndSaid() {
+    void onlyDifferencesAreChangedAndLogged() {
         run();
         arguments.put("max", 40);
         host.log.clear();
@@ -199,7 +200,7 @@ class HpaPolicyRunTest {
     }
 
     @Test
-    void aDryRunSaysWhatWouldChangeAndChangesNothing() {
+    void dryRunLogsChangesWithoutWriting() {
         arguments.put("dryRun", true);
         StepOutcome outcome = run();
         assertThat(outcome.status()).isEqualTo(Status.SUCCESS);
@@ -209,7 +210,7 @@ class HpaPolicyRunTest {
     }
 
     @Test
-    void anOlderClusterLeavesTheToleranceOutAndThatIsSaid() {
+    void toleranceDroppedByOlderClusterIsLogged() {
         first.server().hpaTolerance(false);
         run();
         assertThat(hpa(first).getSpec().getBehavior().getScaleUp().getTolerance())
@@ -225,9 +226,9 @@ class HpaPolicyRunTest {
     }
 
     @Test
-    void somebodyElsesAutoscalerIsRefusedUntilItIsHandedOver() {
+    void foreignHpaIsRejectedUntilLabelledAsManaged() {
         second.server().create("someone", Kind.HPA, HpaSamples.utilization("cart-scaler", "cart", 2, 9));
-        refused(
+        assertRejected(
                 "nh-a",
                 "HorizontalPodAutoscaler shop/cart-scaler scales it and was not made by hpaPolicy",
                 "label hpa cart-scaler app.kubernetes.io/managed-by=grey-release --overwrite");
@@ -247,14 +248,14 @@ class HpaPolicyRunTest {
     }
 
     @Test
-    void twoAutoscalersOnOneAppAreRefused() {
+    void twoAutoscalersOnOneAppAreRejected() {
         first.server().create("someone", Kind.HPA, HpaSamples.utilization("one", "cart", 2, 9));
         first.server().create("someone", Kind.HPA, HpaSamples.utilization("two", "cart", 2, 9));
-        refused("gd9-a", "two autoscalers scale it", "shop/one", "shop/two");
+        assertRejected("gd9-a", "two autoscalers scale it", "shop/one", "shop/two");
     }
 
     @Test
-    void kedaAndARestartingVpaAreRefused() {
+    void kedaAndVpaInAutoModeAreRejected() {
         first.server()
                 .create(
                         "someone",
@@ -270,7 +271,7 @@ class HpaPolicyRunTest {
                                 "targetRef",
                                 Map.of("kind", "Deployment", "name", "cart")));
         time.advance(Duration.ofMinutes(1));
-        refused("KEDA makes an HPA of its own", "VerticalPodAutoscaler shop/scaler is in mode Auto");
+        assertRejected("KEDA makes an HPA of its own", "VerticalPodAutoscaler shop/scaler is in mode Auto");
     }
 
     private static io.fabric8.kubernetes.api.model.GenericKubernetesResource custom(
@@ -287,16 +288,17 @@ class HpaPolicyRunTest {
     }
 
     @Test
-    void aPercentageWithoutARequestIsRefused() {
+    void percentageWithoutResourceRequestIsRejected() {
         arguments.put("memory", "70%");
-        refused("memory: a percentage needs a request of memory in every container, and cart of deployment/cart has"
-                + " none");
+        assertRejected(
+                "memory: a percentage needs a request of memory in every container, and cart of deployment/cart has"
+                        + " none");
         arguments.put("memory", "200Mi");
         assertThat(run().status()).isEqualTo(Status.SUCCESS);
     }
 
     @Test
-    void aMinimumAboveTheQuotaIsRefusedAndAMaximumAboveItSaid() {
+    void minimumAboveQuotaIsRejectedAndMaximumAboveQuotaIsLogged() {
         first.server()
                 .create(
                         "someone",
@@ -312,14 +314,14 @@ class HpaPolicyRunTest {
                                 .build());
         time.advance(Duration.ofMinutes(1));
         arguments.put("min", 10);
-        refused("min: 10 is above the quota: ResourceQuota/team leaves 4 of pods, the 6 more pods need 6");
+        assertRejected("min: 10 is above the quota: ResourceQuota/team leaves 4 of pods, the 6 more pods need 6");
         arguments.put("min", 3);
         assertThat(run().status()).isEqualTo(Status.SUCCESS);
         assertThat(host.log).anyMatch(line -> line.startsWith("[gd9-a] max: 30 will not be reached"));
     }
 
     @Test
-    void aReleaseUnderWayAndAFrozenAutoscalerAreRefused() {
+    void releaseInProgressAndFrozenHpaAreRejected() {
         run();
         FreezeWrite.Write freeze = (FreezeWrite.Write) AutoscalerFreeze.freeze(hpa(first), "r7k2m");
         first.server().patch("grey-release", Kind.HPA, "shop", "cart", freeze.patch());
@@ -331,24 +333,25 @@ class HpaPolicyRunTest {
                         "cart",
                         Patch.merge("{\"metadata\":{\"labels\":{\"grey-release/release\":\"r7k2m\"}}}"));
         arguments.put("max", 40);
-        refused("shop/cart is frozen by release r7k2m", "release r7k2m of cart is under way");
+        assertRejected("shop/cart is frozen by release r7k2m", "release r7k2m of cart is under way");
         assertThat(hpa(second).getSpec().getMaxReplicas()).isEqualTo(30);
     }
 
     @Test
-    void whatTheServerItselfRefusesIsRefusedBeforeAnyClusterIsChanged() {
+    void hpaNameCollisionIsRejectedBeforeAnyClusterIsChanged() {
         second.server().create("someone", Kind.HPA, HpaSamples.utilization("cart", "web", 2, 9));
-        refused("HorizontalPodAutoscaler shop/cart has the app's name and scales Deployment/web: rename or delete it");
+        assertRejected(
+                "HorizontalPodAutoscaler shop/cart has the app's name and scales Deployment/web: rename or delete it");
     }
 
     @Test
-    void aClusterWithoutTheAppIsRefused() {
+    void clusterWithoutTheAppIsRejected() {
         arguments.put("app", "web");
-        refused("gd9-a", "nh-a", "deployments.apps \"web\" not found");
+        assertRejected("gd9-a", "nh-a", "deployments.apps \"web\" not found");
     }
 
     @Test
-    void anEditInBetweenIsLookedAtAgain() {
+    void concurrentEditCausesRereadAndRetry() {
         run();
         arguments.put("max", 40);
         HpaPolicyArgs args = HpaPolicyArgs.from(arguments);
@@ -365,12 +368,12 @@ class HpaPolicyRunTest {
     }
 
     @Test
-    void theRightsOfTheExampleAreEnoughAndAllOfThemAreNeeded() {
+    void exampleRbacRulesAreSufficientAndMinimal() {
         Granted granted =
                 new Granted("hpa-policy.yaml").in(first.server(), "shop").in(second.server(), "shop");
         assertThat(actions(run())).containsExactly("gd9-a created", "nh-a created");
         arguments.put("max", 40);
         assertThat(actions(run())).containsExactly("gd9-a updated", "nh-a updated");
-        granted.assertAllOfItIsNeeded();
+        granted.assertAllPermissionsUsed();
     }
 }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class HarborSyncArgsTest {
 
     @Test
-    void hasTheDefaultsOfTheDesign() {
+    void omittedArgumentsGetDefaults() {
         assertThat(HarborSyncArgs.from(Map.of("image", "harbor.test.example/shop/cart:1.4", "to", "gd9")))
                 .isEqualTo(new HarborSyncArgs(
                         ImageRef.of("harbor.test.example/shop/cart:1.4"),
@@ -27,7 +27,7 @@ class HarborSyncArgsTest {
     }
 
     @Test
-    void takesWordsOfAnyCase() {
+    void choicesAreCaseInsensitive() {
         HarborSyncArgs args = HarborSyncArgs.from(Map.of(
                 "image",
                 "harbor.test.example/shop/cart:1.4",
@@ -50,7 +50,7 @@ class HarborSyncArgsTest {
     }
 
     @Test
-    void saysAllThatIsWrong() {
+    void allArgumentErrorsAreReportedTogether() {
         assertThatThrownBy(() -> HarborSyncArgs.from(Map.of(
                         "image",
                         "harbor.test.example/shop/cart",

@@ -52,7 +52,7 @@ class HarborSyncRunTest {
     }
 
     @Test
-    void bringsOneImageOverEachLinkOnceAndNamesItEverywhere() {
+    void copiesImageOncePerLinkAndReturnsAllReferences() {
         StepOutcome outcome = sync(Map.of("to", List.of("prod", "gd9", "bj1", "nh", "sh2"), "via", "copy"));
 
         assertThat(outcome.status()).as(outcome.message()).isEqualTo(Status.SUCCESS);
@@ -71,7 +71,7 @@ class HarborSyncRunTest {
 
     /** The host docker.io serves a website, so the account's password must not be sent there. */
     @Test
-    void asksDockerHubOnlyWhereItsRegistryAnswers() {
+    void dockerHubIsCalledOnlyAtItsRegistryHost() {
         StandInRegistry hub = net.add("hub", "https://registry-1.docker.io").open();
         RetryingClient client = new RetryingClient(net.client("jenkins"), time, host.ids(), RetryPolicy.USUAL);
         Member test = host.registries.byName("test");
@@ -91,7 +91,7 @@ class HarborSyncRunTest {
     }
 
     @Test
-    void costsNoBytesTheSecondTime() {
+    void secondSyncTransfersNoBlobs() {
         Map<String, Object> given = Map.of("to", List.of("prod", "gd9"), "via", "copy");
         sync(given);
         net.traffic().reset();
@@ -103,23 +103,23 @@ class HarborSyncRunTest {
     }
 
     @Test
-    void holdsUpOnlyThoseBehindARegistryThatFails() {
+    void failingRegistryBlocksOnlyItsDownstreamRegistries() {
         named("bj1").faults().down(true);
         named("prod").faults().quota("shop", 100);
 
         StepOutcome outcome = sync(Map.of("to", List.of("prod", "gd9", "bj1"), "via", "copy"));
-        StepOutcome straight = sync(Map.of("to", List.of("gd9", "bj1"), "via", "copy"));
+        StepOutcome direct = sync(Map.of("to", List.of("gd9", "bj1"), "via", "copy"));
 
         assertThat(outcome.status()).isEqualTo(Status.FAILURE);
         assertThat(outcome.message())
                 .contains("registry prod: ", "Quota exceeded")
                 .contains("registry gd9: was not tried, since it gets the image from registry prod");
-        assertThat(straight.message()).contains("registry bj1: ").doesNotContain("gd9: ");
-        assertThat(straight.result()).containsOnlyKeys("gd9");
+        assertThat(direct.message()).contains("registry bj1: ").doesNotContain("gd9: ");
+        assertThat(direct.result()).containsOnlyKeys("gd9");
     }
 
     @Test
-    void letsHarborReplicateWhereItHasAPolicyAndCopiesElsewhere() {
+    void replicatesIfPolicyExistsAndCopiesOtherwise() {
         named("test").replicate(ReplicationPolicy.push("to production", named("prod"), "shop/**"));
         named("test").faults().replications(Replicating.SAYS_FAILED);
 
@@ -136,21 +136,20 @@ class HarborSyncRunTest {
     }
 
     @Test
-    void refusesWhatIsNotConfiguredBeforeItDoesAnything() {
-        StepOutcome outcome = ended(Map.of("image", "elsewhere.example/cart:1", "to", List.of("gd99", "prod")));
+    void unknownRegistryOrImageIsRejectedBeforeCopying() {
+        StepOutcome outcome = run(Map.of("image", "elsewhere.example/cart:1", "to", List.of("gd99", "prod")));
 
         assertThat(outcome.status()).isEqualTo(Status.REFUSED);
         assertThat(outcome.message())
                 .contains("to: there is no registry 'gd99'; did you mean 'gd9'?")
                 .contains("image: elsewhere.example/cart:1 is in no registry that is configured");
         assertThat(net.traffic().amounts()).isEmpty();
-        assertThat(ended(Map.of("image", "test.example/shop/cart:2", "to", "gd9"))
-                        .message())
+        assertThat(run(Map.of("image", "test.example/shop/cart:2", "to", "gd9")).message())
                 .isEqualTo("registry test has no image test.example/shop/cart:2; check its name, or build it first");
     }
 
     @Test
-    void bringsABaseImageOnlyAsItIsInTheFleet() {
+    void baseImageNeedsMatchingTagAndFleetRegistry() {
         SampleImage old = SampleImage.of("tomcat 1", 10);
         SampleImage current = SampleImage.of("tomcat 2", 10);
         named("test").put("base/tomcat", "1", old);
@@ -159,33 +158,34 @@ class HarborSyncRunTest {
         host.registries = new Registries(
                 host.registries.all(), outside -> host.registries.find("test").map(Member::registry));
 
-        StepOutcome made =
-                ended(Map.of("image", "test.example/base/tomcat:released@" + old.digest(), "to", "gd9", "via", "copy"));
-        StepOutcome foreign = ended(Map.of("image", "docker.io/base/tomcat:released", "to", "gd9", "via", "copy"));
-        assertThat(made.status()).isEqualTo(Status.REFUSED);
-        assertThat(made.message()).contains("the tag released of the base image", "stands for " + current.digest());
+        StepOutcome mismatched =
+                run(Map.of("image", "test.example/base/tomcat:released@" + old.digest(), "to", "gd9", "via", "copy"));
+        StepOutcome foreign = run(Map.of("image", "docker.io/base/tomcat:released", "to", "gd9", "via", "copy"));
+        assertThat(mismatched.status()).isEqualTo(Status.REFUSED);
+        assertThat(mismatched.message())
+                .contains("the tag released of the base image", "stands for " + current.digest());
         assertThat(foreign.status()).isEqualTo(Status.REFUSED);
         assertThat(foreign.message()).contains("would take the place of a base image");
         assertThat(named("gd9").digest("base/tomcat", "released")).isEmpty();
 
-        ended(Map.of("image", "test.example/base/tomcat:released@" + current.digest(), "to", "gd9", "via", "copy"));
+        run(Map.of("image", "test.example/base/tomcat:released@" + current.digest(), "to", "gd9", "via", "copy"));
         assertThat(named("gd9").digest("base/tomcat", "released")).contains(current.digest());
     }
 
     @Test
-    void tellsWhichRepositoriesItWrites() {
+    void pushesListsRepositoriesOfKnownRegistries() {
         HarborSyncArgs args =
                 HarborSyncArgs.from(Map.of("image", "test.example/shop/cart:1.4", "to", List.of("gd9", "gd99", "nh")));
         assertThat(args.pushes(host.registries)).containsExactly("gd9/shop/cart", "nh/shop/cart");
     }
 
     @Test
-    void endsSoonAfterItWasStoppedAndGoesOnWhenItIsRunAgain() {
+    void stopAbortsSyncAndRerunCompletesIt() {
         net.speed("jenkins", "gd9", new SimulatedNetwork.Speed(Duration.ofSeconds(1), 1000));
-        TaskRunner work = work(Map.of("image", "test.example/shop/cart:1.4", "to", "gd9", "via", "copy"));
-        CompletableFuture<StepOutcome> stopped = work.start();
+        TaskRunner runner = runner(Map.of("image", "test.example/shop/cart:1.4", "to", "gd9", "via", "copy"));
+        CompletableFuture<StepOutcome> stopped = runner.start();
         time.advance(Duration.ofSeconds(12));
-        work.stop("alice");
+        runner.stop("alice");
 
         assertThat(await(stopped).status()).isEqualTo(Status.ABORTED);
         assertThat(await(stopped).message()).contains("registry gd9: stopped by alice");
@@ -194,7 +194,7 @@ class HarborSyncRunTest {
     }
 
     @Test
-    void bringsAfterARestartWhatTheTagMeantBefore() {
+    void restartCopiesOriginalDigestAfterTagMoved() {
         named("gd9").faults().down(true);
         sync(Map.of("to", "gd9", "via", "copy"));
         assertThat(host.notes).containsEntry("digest of test.example/shop/cart:1.4", image.digest());
@@ -213,14 +213,14 @@ class HarborSyncRunTest {
     private StepOutcome sync(Map<String, Object> more) {
         Map<String, Object> given = new HashMap<>(more);
         given.put("image", "test.example/shop/cart:1.4");
-        return ended(given);
+        return run(given);
     }
 
-    private StepOutcome ended(Map<String, Object> given) {
-        return await(work(given).start());
+    private StepOutcome run(Map<String, Object> given) {
+        return await(runner(given).start());
     }
 
-    private TaskRunner work(Map<String, Object> given) {
+    private TaskRunner runner(Map<String, Object> given) {
         return new TaskRunner(HarborSyncArgs.from(given), host, Rules.NONE);
     }
 

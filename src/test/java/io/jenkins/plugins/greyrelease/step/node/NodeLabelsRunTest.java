@@ -52,7 +52,7 @@ class NodeLabelsRunTest {
     }
 
     @Test
-    void changesAreShownFirstAndMadeWithApplyWithNoMoreRightsThanNeeded() {
+    void previewsChangesAndAppliesThemWithMinimalPermissions() {
         Granted granted = new Granted("node-labels.yaml", "node-label-checks.yaml");
         Lease abandoned = new LeaseBuilder()
                 .withNewMetadata()
@@ -79,11 +79,11 @@ class NodeLabelsRunTest {
         assertThat(label("b", 2, RACK)).isEqualTo("r12");
         assertThat(label("a", 1, "kubernetes.io/hostname")).as("others stay").isEqualTo("a-node-1");
         assertThat(run(RACKS, true).result()).containsEntry("changed", 0);
-        granted.assertAllOfItIsNeeded();
+        granted.assertAllPermissionsUsed();
     }
 
     @Test
-    void anEmptyValueTakesTheLabelOffAndACMDBsJsonIsReadToo() {
+    void jsonTableIsAppliedAndEmptyValueRemovesLabel() {
         host.files.put("nodes.json", """
             {"total": 2, "hosts": [{"node": "a-node-1", "type": "large", "disks": [1, 2]}, {"node": "a-node-2", "type": 7}]}
             """);
@@ -97,7 +97,7 @@ class NodeLabelsRunTest {
     }
 
     @Test
-    void aTableWithMistakesChangesNothingAndAllAreNamed() {
+    void invalidTableChangesNothingAndAllErrorsAreReported() {
         host.files.put("nodes.csv", "node,rack,kubernetes.io/hostname\na-node-1,r 11,x\n,r12,y\n");
         StepOutcome outcome = run(Map.of("file", "nodes.csv"), true);
         assertThat(outcome.status()).isEqualTo(Status.REFUSED);
@@ -112,7 +112,7 @@ class NodeLabelsRunTest {
     }
 
     @Test
-    void aNameThatTwoClustersHaveNeedsItsCluster() {
+    void nodeNameInTwoClustersRequiresClusterColumn() {
         for (String cluster : List.of("a", "b")) {
             SimulatedNodes.add(server(cluster), "worker", "rack-1", Map.of(), "4", "8Gi");
         }
@@ -131,7 +131,7 @@ class NodeLabelsRunTest {
     }
 
     @Test
-    void withoutAFileAndACMDBItSaysWhatIsMissing() {
+    void missingFileAndCmdbIsReported() {
         assertThat(run(Map.of(), false).message()).startsWith("file: is missing, and no CMDB is configured");
     }
 }

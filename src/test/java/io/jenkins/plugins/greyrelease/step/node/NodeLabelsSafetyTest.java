@@ -187,7 +187,7 @@ class NodeLabelsSafetyTest {
     }
 
     @Test
-    void withoutTheRoleForTheChecksItWarnsOnceAndLabels() {
+    void missingCheckPermissionsCauseWarningsButLabelsAreApplied() {
         new Granted("node-labels.yaml").in(rig.server("a"), Rbac.ANY);
         assertThat(rig.await(client.nodeLabels("node,pool\na-node-1,x", "apply"))
                         .result())

@@ -170,7 +170,7 @@ final class NodeRig {
             return ReleaseRequest.of(StepCatalog.CANARY_BATCH, arguments)
                     .run(host, false)
                     .thenCompose(ReleaseRun::start)
-                    .exceptionally(failure -> new StepOutcome(Status.of(failure), Causes.words(failure), Map.of()));
+                    .exceptionally(failure -> new StepOutcome(Status.of(failure), Causes.describe(failure), Map.of()));
         }
 
         /** Delays each request on its way to the cluster. */

@@ -50,7 +50,7 @@ class NodeTableTest {
                 "[{\"node\":\"n1\",\"rack\":1.10},{\"Rack\":\" 007\",\"NODE\":\"n2\",\"disks\":[{}]}]",
                 "// nodes\n{\"count\":2,\"results\":[{\"node\":\"n1\",\"rack\":1.10},{\"node\":\"n2\",\"rack\":\"007\"},]}"
             })
-    void allWaysToSaveATableGiveTheSameRows(String text) {
+    void allSupportedFormatsGiveTheSameRows(String text) {
         assertThat(read(text, RACK)).containsExactly("n1 {rack=1.10}", "n2 {rack=007}");
     }
 

@@ -84,7 +84,7 @@ class RackSpreadRunTest {
         return counts;
     }
 
-    private StepOutcome look(Map<String, Object> more) {
+    private StepOutcome run(Map<String, Object> more) {
         Map<String, Object> given = new HashMap<>(more);
         given.putIfAbsent("label", RACK);
         var outcome = new TaskRunner(RackSpreadArgs.from(given), host, TaskRunner.Rules.NONE).start();
@@ -94,13 +94,13 @@ class RackSpreadRunTest {
 
     @Test
     @SuppressWarnings("unchecked")
-    void theConstraintThatIsMissingIsNamedReleasedAndSpreadsThePods() {
+    void missingConstraintIsReportedAndReleasingItSpreadsPods() {
         Granted granted = new Granted("rack-spread.yaml");
         granted.in(server("a"), Rbac.ANY);
         granted.in(server("b"), Rbac.ANY);
         label("a");
         label("b");
-        StepOutcome found = look(Map.of());
+        StepOutcome found = run(Map.of());
         assertThat(found.status()).as(found.message()).isEqualTo(Status.SUCCESS);
         List<Map<String, Object>> apps =
                 (List<Map<String, Object>>) found.result().get("apps");
@@ -113,7 +113,7 @@ class RackSpreadRunTest {
                 .anyMatch(line -> line.startsWith("[a] shop/cart: ")
                         && line.endsWith(" of 10 pods on r1; no topologySpreadConstraint for " + RACK))
                 .endsWith("1 app would lose more than 50% of the pods of a cluster with one rack");
-        granted.assertAllOfItIsNeeded();
+        granted.assertAllPermissionsUsed();
 
         ReleaseRequest request = ReleaseRequest.of(
                 StepCatalog.CANARY_BATCH,
@@ -129,19 +129,19 @@ class RackSpreadRunTest {
         for (String cluster : List.of("a", "b")) {
             assertThat(podsOnRacks(cluster).values()).containsExactly(5, 5);
         }
-        assertThat(look(Map.of()).result()).containsEntry("apps", List.of());
+        assertThat(run(Map.of()).result()).containsEntry("apps", List.of());
     }
 
     @Test
-    void withoutTheLabelItSaysWhichOtherOnesMayMeanRacks() {
-        StepOutcome outcome = look(Map.of());
+    void missingRackLabelFailsAndSuggestsAlternatives() {
+        StepOutcome outcome = run(Map.of());
         assertThat(outcome.status()).isEqualTo(Status.FAILURE);
         assertThat(outcome.message())
                 .contains("no node has the label " + RACK, "nodeLabels can set it", "topology.kubernetes.io/zone");
     }
 
     @Test
-    void wrongArgumentsAreNamedTogether() {
+    void allArgumentErrorsAreReportedTogether() {
         assertThatThrownBy(() -> RackSpreadArgs.from(
                         Map.of("label", "a b", "share", 0, "namespace", "shop", "apply", "web/cart")))
                 .isInstanceOf(BadArgumentsException.class)

@@ -63,7 +63,7 @@ class RackSpreadSafetyTest {
     }
 
     @Test
-    void withTheRoleForReleasesAloneItWarnsAndReleases() {
+    void releaseRoleAloneCausesWarningButReleaseSucceeds() {
         NodeRig rig = new NodeRig(1);
         new Granted("release.yaml").in(rig.server("a"), "shop");
         Client client = rig.new Client();
@@ -86,7 +86,7 @@ class RackSpreadSafetyTest {
     }
 
     @Test
-    void besideAnotherReleaseAndAfterAKillNoPodsAndNoConstraintsAreLost() {
+    void concurrentReleaseAndKillLoseNoPodsOrConstraints() {
         int first = Integer.getInteger("grey.firstRackSeed", 0);
         for (int seed = first; seed < first + Integer.getInteger("grey.rackSeeds", 8); seed++) {
             assertThat(violations(seed)).as("-Dgrey.firstRackSeed=" + seed).isEmpty();

@@ -71,7 +71,7 @@ class IsolatePodRunTest {
     }
 
     /** Sets a pod's restart count as its kubelet would, and returns the pod's name. */
-    private String restarted(String cluster, int times) {
+    private String setRestartCount(String cluster, int times) {
         Pod pod = pods(cluster).get(4);
         server(cluster)
                 .updateStatus(
@@ -88,9 +88,9 @@ class IsolatePodRunTest {
     }
 
     @Test
-    void theWorstPodOfAllClustersLeavesItsServiceAndAnotherOneTakesItsPlace() {
-        restarted("a", 2);
-        String worst = restarted("b", 3);
+    void worstPodOfAllClustersLeavesItsServiceAndIsReplaced() {
+        setRestartCount("a", 2);
+        String worst = setRestartCount("b", 3);
         time.advance(Duration.ofHours(1));
         Granted granted = new Granted("isolate-pod.yaml");
         granted.in(server("a"), "shop");
@@ -114,11 +114,11 @@ class IsolatePodRunTest {
                 .doesNotContain(worst);
         assertThat(pods("a")).hasSize(10);
         assertThat(isolate(Map.of("clusters", "b")).status()).isEqualTo(Status.SUCCESS);
-        granted.assertAllOfItIsNeeded();
+        granted.assertAllPermissionsUsed();
     }
 
     @Test
-    void thePodEndsWhenItsTimeIsOverCountedFromItsIsolation() {
+    void keepDurationIsCountedFromIsolation() {
         time.advance(Duration.ofHours(3));
         String name = (String)
                 isolate(Map.of("keep", "30m", "clusters", "a")).result().get("pod");
@@ -133,7 +133,7 @@ class IsolatePodRunTest {
     }
 
     @Test
-    void aDeadlineThatIsThereIsNotRaised() {
+    void existingDeadlineIsNotRaised() {
         String name = pods("a").get(0).getMetadata().getName();
         server("a")
                 .patch("kubectl", Kind.POD, "shop", name, Patch.merge("{\"spec\":{\"activeDeadlineSeconds\":3600}}"));
@@ -143,7 +143,7 @@ class IsolatePodRunTest {
     }
 
     @Test
-    void theIsolatedPodsOfAllClustersAndTheHistoryAreThere() {
+    void isolatedPodsAreListedAndRecordedInHistory() {
         String first = pods("a").get(0).getMetadata().getName();
         String second = pods("b").get(0).getMetadata().getName();
         isolate(Map.of("pod", first));
@@ -161,14 +161,14 @@ class IsolatePodRunTest {
         Instant since = pods.get(0).since().orElseThrow();
         Instant until = since.plus(Duration.ofHours(4));
         assertThat(pods.get(0).until().orElseThrow()).isBetween(until.minusSeconds(1), until);
-        assertThat(history.join().deeds())
+        assertThat(history.join().actions())
                 .extracting(each -> each.cluster() + " " + each.deed().text())
                 .containsExactly("a pod " + first + " isolated for 4h", "b pod " + second + " isolated for 2h");
-        assertThat(history.join().since(Instant.MAX).deeds()).isEmpty();
+        assertThat(history.join().since(Instant.MAX).actions()).isEmpty();
     }
 
     @Test
-    void policiesThatEndForThePodAreNamed() {
+    void networkPoliciesThatNoLongerApplyAreReported() {
         server("a")
                 .create(
                         "kubectl",
@@ -228,7 +228,7 @@ class IsolatePodRunTest {
     }
 
     @Test
-    void aPodThatIsNotThereIsRefusedWithThoseThatAre() {
+    void unknownPodIsRejectedWithListOfExistingPods() {
         StepOutcome outcome = isolate(Map.of("pod", "nobody"));
 
         assertThat(outcome.status()).isEqualTo(Status.REFUSED);

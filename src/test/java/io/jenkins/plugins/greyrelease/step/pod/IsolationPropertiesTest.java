@@ -46,7 +46,7 @@ class IsolationPropertiesTest {
     private static final String CLUSTER = "gd9";
 
     @Test
-    void isolationsBesideEachOtherAndAReleaseLeaveTheAppServing() {
+    void concurrentIsolationsAndReleaseLeaveTheAppServing() {
         long first = Long.getLong("grey.firstSeed", 0);
         int isolated = 0;
         for (long seed = first; seed < first + Long.getLong("grey.isolationSeeds", 30); seed++) {
@@ -60,7 +60,7 @@ class IsolationPropertiesTest {
     }
 
     @Test
-    void ofTwoIsolationsOfTheLastTwoPodsExactlyOneSucceeds() {
+    void onlyOneOfTheLastTwoPodsCanBeIsolated() {
         World world = new World(1, 2);
         List<World.Step> steps = world.pods("cart").stream()
                 .map(pod -> world.new Step(pod.getMetadata().getName()).start())
@@ -79,8 +79,8 @@ class IsolationPropertiesTest {
             for (int write = 1; write <= 3; write++) {
                 World world = new World(write, 3);
                 World.Step step = world.new Step("worst").start();
-                step.life.dieAt(Fault.WRITES, write, moment);
-                world.rig.until(() -> !step.life.alive());
+                step.process.dieAt(Fault.WRITES, write, moment);
+                world.rig.until(() -> !step.process.alive());
                 world.rig.time.advance(Duration.ofSeconds(1));
                 world.rig.until(step.start()::isDone);
 
@@ -113,7 +113,7 @@ class IsolationPropertiesTest {
                         && (call.kind() == Kind.DEPLOYMENT || call.kind() == Kind.REPLICA_SET)
                         && writes.incrementAndGet() == write,
                 Fault.slow(Duration.ofSeconds(3)));
-        FaultyCluster.Active delayed = world.rig.ports.get(CLUSTER).begin(delay);
+        FaultyCluster.Active delayed = world.rig.ports.get(CLUSTER).start(delay);
         Release release =
                 world.rig.start(world.rig.specs("cart", Rig.pods(1), Rig.rest()).build());
         world.rig.until(() -> delayed.hits() > 0 || release.result().isDone());
@@ -139,7 +139,7 @@ class IsolationPropertiesTest {
             World world = new World(1, 2);
             List<Pod> pods = world.pods("cart");
             World.Step dead = world.new Step(pods.get(killed).getMetadata().getName()).start();
-            dead.life.dieAt(Fault.WRITES, 1, Moment.AFTER);
+            dead.process.dieAt(Fault.WRITES, 1, Moment.AFTER);
             world.rig.time.advance(Duration.ofSeconds(5));
             assertThat(world.pods("cart")).anyMatch(IsolationClaim::isOn);
             assertThat(world.isolate(pods.get(1 - killed)).status()).isEqualTo(Status.SUCCESS);
@@ -264,7 +264,7 @@ class IsolationPropertiesTest {
             final String pod;
             final String by = "run " + ++runs;
             final FaultyCluster port = rig.port(CLUSTER);
-            ControllerProcess life;
+            ControllerProcess process;
             CompletableFuture<StepOutcome> outcome;
             private Map<String, String> notes = Map.of();
 
@@ -273,10 +273,10 @@ class IsolationPropertiesTest {
             }
 
             Step start() {
-                life = new ControllerProcess();
+                process = new ControllerProcess();
                 FleetMember member =
-                        new FleetMember(rig.clusters.get(CLUSTER).member().spec(), life.cluster(port));
-                FakeHost host = new FakeHost(new Fleet(List.of(member)), life.scheduler(rig.time)) {
+                        new FleetMember(rig.clusters.get(CLUSTER).member().spec(), process.cluster(port));
+                FakeHost host = new FakeHost(new Fleet(List.of(member)), process.scheduler(rig.time)) {
                     @Override
                     public String by() {
                         return by;
@@ -341,7 +341,7 @@ class IsolationPropertiesTest {
             }
             world.rig.time.advance(Duration.ofMinutes(2));
             steps.stream()
-                    .filter(step -> !step.life.alive() && random.nextBoolean())
+                    .filter(step -> !step.process.alive() && random.nextBoolean())
                     .forEach(World.Step::start);
             release.ifPresent(world.rig::end);
             world.rig.time.advance(Duration.ofMinutes(5));
@@ -363,9 +363,9 @@ class IsolationPropertiesTest {
             World.Step step = world.new Step(random.nextInt(6) == 0 ? "worst" : pod).start();
             steps.add(step);
             switch (random.nextInt(5)) {
-                case 0 -> step.life.dieAt(Fault.WRITES, 1 + random.nextInt(3), Moment.values()[random.nextInt(2)]);
+                case 0 -> step.process.dieAt(Fault.WRITES, 1 + random.nextInt(3), Moment.values()[random.nextInt(2)]);
                 case 1 ->
-                    step.port.begin(Fault.always(Fault.WRITES, Fault.slow(Duration.ofMillis(random.nextInt(8000)))));
+                    step.port.start(Fault.always(Fault.WRITES, Fault.slow(Duration.ofMillis(random.nextInt(8000)))));
                 default -> {}
             }
         }
@@ -378,7 +378,7 @@ class IsolationPropertiesTest {
             });
             for (World.Step step : steps) {
                 assertThat(step.isolatedPods()).hasSizeLessThan(2);
-                if (step.life.alive()) {
+                if (step.process.alive()) {
                     StepOutcome outcome = step.outcome.getNow(null);
                     assertThat(outcome).as("the step has ended").isNotNull();
                     if (outcome.status() == Status.SUCCESS) {

@@ -32,7 +32,7 @@ class LabelRemovalTest {
     }
 
     @Test
-    void aPodLosesAllLabelsByWhichItsReplicaSetAndServicesFindItAndNoOthers() {
+    void onlyLabelsSelectedByReplicaSetAndServicesAreRemoved() {
         LabelRemoval removal = LabelRemoval.of(
                 LABELS, List.of(SET, SERVICE, finder(Role.COUNTS, "Service other", Map.of("team", "other"))));
 
@@ -42,7 +42,7 @@ class LabelRemovalTest {
     }
 
     @Test
-    void aLabelByWhichAPolicyFindsThePodStaysIfItIsNotTheOnlyOne() {
+    void policyLabelIsKeptIfAnotherLabelCanBeRemoved() {
         PodFinder service = finder(Role.COUNTS, "Service web", Map.of("app", "cart", "tier", "web"));
         PodFinder policy = finder(Role.LIMITS, "NetworkPolicy web", Map.of("tier", "web"));
 
@@ -53,7 +53,7 @@ class LabelRemovalTest {
     }
 
     @Test
-    void ofTwoLabelsThatPoliciesNeedTheOneGoesThatFewerNeed() {
+    void labelRequiredByFewerPoliciesIsRemoved() {
         PodFinder service = finder(Role.COUNTS, "Service web", Map.of("app", "cart", "tier", "web"));
         PodFinder one = finder(Role.LIMITS, "NetworkPolicy one", Map.of("tier", "web"));
         PodFinder two = finder(Role.ADMITS, "NetworkPolicy two", Map.of("tier", "web"));
@@ -66,7 +66,7 @@ class LabelRemovalTest {
     }
 
     @Test
-    void aPolicyThatFindsThePodByTheSameLabelAsItsServiceEnds() {
+    void policyWithSameSelectorAsServiceStopsApplying() {
         PodFinder policy = finder(Role.LIMITS, "NetworkPolicy cart", Map.of("app", "cart"));
 
         assertThat(LabelRemoval.of(LABELS, List.of(SET, SERVICE, policy)).ended())
@@ -74,7 +74,7 @@ class LabelRemovalTest {
     }
 
     @Test
-    void whatFindsPodsWithoutDemandingALabelIsNamed() {
+    void selectorsWithoutRequiredLabelsAreReported() {
         PodFinder everything = new PodFinder(Role.COUNTS, "PodDisruptionBudget all", Selector.EVERYTHING);
         PodFinder orphans = new PodFinder(Role.OWNS, "ReplicaSet greedy", absent("app"));
 

@@ -56,7 +56,7 @@ class PodExecRunTest {
     }
 
     @Test
-    void aCommandRunsInAllPodsOfAllClustersWithTheRightsOfTheExample() {
+    void commandRunsInAllPodsOfAllClustersWithExampleRbacRules() {
         Granted granted = new Granted("pod-exec.yaml");
         List.of("a", "b")
                 .forEach(each -> granted.in(simulation.fleet().cluster(each).server(), "shop"));
@@ -68,7 +68,7 @@ class PodExecRunTest {
         assertThat(outcome.result()).containsEntry("pods", 20).containsEntry("failed", 0);
         assertThat((List<?>) outcome.result().get("answers")).hasSize(1);
         assertThat(host.log.get(0)).startsWith("20 pods: [a] cart-").contains("; [b] cart-");
-        granted.assertAllOfItIsNeeded();
+        granted.assertAllPermissionsUsed();
     }
 
     @Test
@@ -96,7 +96,7 @@ class PodExecRunTest {
     }
 
     @Test
-    void onlyPodsOfOneVersionAreMeant() {
+    void imageAndSelectorRestrictThePods() {
         String image = simulation
                 .fleet()
                 .cluster("a")
@@ -247,7 +247,7 @@ class PodExecRunTest {
     }
 
     @Test
-    void equalAnswersAreShownOnceWithTheirPods() {
+    void equalResultsAreGroupedWithTheirPods() {
         PodCommand.Result good = new PodCommand.Result(0, "x\n", "", false);
         PodCommand.Result bad = new PodCommand.Result(2, "", "no\n", true);
         List<PodAnswer> all = List.of(
@@ -256,7 +256,7 @@ class PodExecRunTest {
                 new PodAnswer("b", "three", "cart", Optional.of(good), ""),
                 new PodAnswer("b", "four", "cart", Optional.empty(), "it is gone"));
 
-        assertThat(PodAnswer.grouped(all).stream().map(PodAnswer::words))
+        assertThat(PodAnswer.grouped(all).stream().map(PodAnswer::describe))
                 .containsExactly(
                         "2 pods: [a] two; [b] three; container cart\nx",
                         "1 pod: [a] one; exit code 2; there was more output than is kept; container cart\nno",
@@ -264,7 +264,7 @@ class PodExecRunTest {
     }
 
     @Test
-    void textIsForAShellAndAListIsAProgramWithItsArguments() {
+    void stringRunsInShellAndListRunsDirectly() {
         assertThat(args(Map.of()).command()).containsExactly("sh", "-c", "id -u");
         assertThat(args(Map.of("command", List.of("echo", " two  blanks ", ""))).command())
                 .containsExactly("echo", " two  blanks ", "");

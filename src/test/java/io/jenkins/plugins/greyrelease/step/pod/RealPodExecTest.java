@@ -96,7 +96,7 @@ class RealPodExecTest {
     }
 
     @Test
-    void equalOutputsOfAllPodsAreOneAnswer() {
+    void equalOutputsAreGroupedIntoOneResult() {
         StepOutcome outcome = exec(List.of("sh", "-c", "echo \"$IMAGE\"; echo no >&2; exit 4"));
 
         assertThat(outcome.result())
@@ -109,13 +109,13 @@ class RealPodExecTest {
     }
 
     @Test
-    void differentOutputsAreAnswersOfTheirOwn() {
+    void differentOutputsAreSeparateResults() {
         assertThat((List<?>) exec("echo $POD_IP").result().get("answers"))
                 .hasSize(2 * real.names().size());
     }
 
     @Test
-    void theLogHasWhatTheProcessWrote() {
+    void logContainsProcessOutput() {
         Cluster cluster = real.cluster(real.names().get(0));
         String pod = pods(cluster.name()).get(0).getMetadata().getName();
         Queue<String> lines = new ConcurrentLinkedQueue<>();

@@ -45,7 +45,7 @@ class CanaryBatchArgsTest {
     }
 
     @Test
-    void hasTheDefaultsOfTheDesign() {
+    void omittedArgumentsGetDefaults() {
         ReleaseSpec.Change change = new ReleaseSpec.Change.Image(Optional.empty(), "cart:1");
         ReleaseSpec spec = CanaryBatchArgs.from(args()).spec(List.of("a"), change);
         assertThat(spec)
@@ -64,7 +64,7 @@ class CanaryBatchArgsTest {
     }
 
     @Test
-    void takesEveryParameterAsAJenkinsfileWritesIt() {
+    void parsesParametersInJenkinsfileNotation() {
         CanaryBatchArgs args = CanaryBatchArgs.from(args(
                 "namespace",
                 "shop",
@@ -115,17 +115,18 @@ class CanaryBatchArgsTest {
     }
 
     @Test
-    void theDefaultsThatTheHelpNamesHold() {
+    void documentedDefaultsMatchActualDefaults() {
         List<Parameter<?>> named = CanaryBatchArgs.SPEC.parameters().stream()
-                .filter(each -> !each.choices().isEmpty() || each.otherwise().matches("\\d+m?|false"))
+                .filter(each ->
+                        !each.choices().isEmpty() || each.defaultDescription().matches("\\d+m?|false"))
                 .toList();
         assertThat(named).hasSizeGreaterThan(9).allSatisfy(each -> assertThat(
-                        CanaryBatchArgs.from(args(each.name(), each.otherwise())))
+                        CanaryBatchArgs.from(args(each.name(), each.defaultDescription())))
                 .isEqualTo(CanaryBatchArgs.from(args())));
     }
 
     @Test
-    void saysEverythingThatIsWrongAtOnce() {
+    void allArgumentErrorsAreReportedTogether() {
         Map<String, Object> args = args(
                 "app",
                 "Cart",
@@ -164,7 +165,7 @@ class CanaryBatchArgsTest {
     }
 
     @Test
-    void whatIsMissingIsNamed() {
+    void missingArgumentsAreReported() {
         assertThat(problems(Map.of()))
                 .containsExactly(
                         "app: is missing; text is needed",
@@ -174,13 +175,13 @@ class CanaryBatchArgsTest {
     }
 
     @Test
-    void saysOnceThatAnArgumentIsWrongWhichTwoOthersNeed() {
+    void invalidArgumentUsedByTwoOthersIsReportedOnce() {
         assertThat(problems(args("config", "from=conf/; mountPath=/etc/shop", "container", 1.5)))
                 .containsExactly("container: 1.5: must be text");
     }
 
     @Test
-    void refusesArgumentsThatContradictEachOther() {
+    void conflictingArgumentsAreRejected() {
         assertThat(problems(args("manifest", "cart.yaml")))
                 .containsExactly("image, manifest: both are given; give the one that says what is new");
         assertThat(problems(args("spread", "even", "onFailure", "continue", "maxFailedClusters", 1, "maxParallel", 2)))
@@ -218,13 +219,13 @@ class CanaryBatchArgsTest {
                 "harbor.test.example/shop/cart-api:1.4.0-rc1",
                 "shop/a__b.c:v1@sha256:0123456789012345678901234567890123456789012345678901234567890123"
             })
-    void takesImages(String image) {
+    void validImageReferencesAreAccepted(String image) {
         assertThat(CanaryBatchArgs.from(args("image", image)).image()).contains(image);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"Cart", "cart:", "https://harbor.example/cart", "cart@sha256:12", "cart:1 2", "/cart"})
-    void refusesWhatIsNoImage(String image) {
+    void invalidImageReferencesAreRejected(String image) {
         assertThatThrownBy(() -> CanaryBatchArgs.from(args("image", image)))
                 .isInstanceOf(BadArgumentsException.class)
                 .hasMessageStartingWith("canaryBatch: image: '" + image + "': must be an image");

@@ -62,13 +62,13 @@ class SavedReleaseTest {
     }
 
     @Test
-    void isReleasedWhileTheClustersAreAsTheyWere() {
+    void savedPlanIsReleasedIfClustersAreUnchanged() {
         assertThat(saved.arguments()).containsEntry("image", "cart:v2").containsEntry("clusters", spec.clusters());
         assertThat(released().outcome()).isEqualTo(Outcome.RELEASED);
     }
 
     @Test
-    void isRefusedWithAllThatHasChanged() {
+    void savedPlanIsRejectedWithAllDifferences() {
         rig.edit("gd9-a", "cart", stable -> stable.editSpec().withReplicas(4).endSpec());
         rig.setImage("gd9-b", "cart", "cart:hotfix");
         rig.settled();
@@ -78,11 +78,11 @@ class SavedReleaseTest {
                 .isEqualTo(
                         "gd9-a: the app wants 4 pods, and 3 when it was planned; gd9-b: runs cart:hotfix, and cart:v1"
                                 + " when it was planned");
-        assertThat(rig.said("WROTE")).isFalse();
+        assertThat(rig.hasLogged("WROTE")).isFalse();
     }
 
     @Test
-    void showsItsRoutesAndDiffersWhenTheyChange() {
+    void savedPlanListsRoutesAndDetectsRouteChanges() {
         Shop shop = new Shop();
         shop.route("cart", Shop.rule("/", "cart"));
         ReleaseSpec traffic = shop.spec("cart", Shop.weights());
@@ -111,7 +111,7 @@ class SavedReleaseTest {
     }
 
     @Test
-    void aPlanOfBatchesAloneIsNoRelease() {
+    void planFileWithoutReleaseIsRejected() {
         assertThatThrownBy(() -> SavedRelease.read("batches.json", PlanJson.write(saved.plan())))
                 .hasMessageContaining("has batches and no release");
     }

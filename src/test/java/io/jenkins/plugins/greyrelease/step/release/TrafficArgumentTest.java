@@ -27,7 +27,7 @@ class TrafficArgumentTest {
 
     @ParameterizedTest
     @EnumSource
-    void aMapSaysWhatIdsLookLike(UserIds ids) {
+    void mapSetsUserIdFormat(UserIds ids) {
         assertThat(read(users(ids.word())).ids()).isEqualTo(ids);
     }
 
@@ -39,7 +39,7 @@ class TrafficArgumentTest {
         "users=cookie text 10 100, DECIMAL",
         "users=cookie text 10 100 text, TEXT"
     })
-    void soDoesAForm(String form, UserIds ids) {
+    void formNotationSetsUserIdFormat(String form, UserIds ids) {
         TrafficPolicy policy = read(form);
         assertThat(policy.ids()).isEqualTo(ids);
         assertThat(policy.usersBy()).isEqualTo("cookie " + (form.contains("uid") ? "uid" : "text"));
@@ -47,7 +47,7 @@ class TrafficArgumentTest {
     }
 
     @Test
-    void idsAreDecimalIfNothingIsSaid() {
+    void userIdFormatDefaultsToDecimal() {
         assertThat(read(Map.of("users", Map.of("by", "cookie uid", "share", List.of(10, 100))))
                         .ids())
                 .isEqualTo(UserIds.DECIMAL);
@@ -55,7 +55,7 @@ class TrafficArgumentTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"hex", "Text", ""})
-    void otherIdsAreRefused(String ids) {
+    void unknownUserIdFormatIsRejected(String ids) {
         assertThat(catchThrowableOfType(BadArgumentsException.class, () -> read(users(ids)))
                         .problems())
                 .singleElement()

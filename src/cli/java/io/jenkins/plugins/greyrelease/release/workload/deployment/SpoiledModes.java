@@ -65,37 +65,40 @@ public record SpoiledModes(String namespace, String app, String release, List<St
                 .sorted(Comparator.comparingLong(Deployments::revision).reversed())
                 .toList();
         JsonNode volumes = volumes(deployment.getSpec().getTemplate());
-        Map<String, Integer> right = new TreeMap<>();
-        owned.forEach(set -> compare(volumes, volumes(set.getSpec().getTemplate()), right));
-        compare(volumes, applied(deployment), right);
-        Map<String, Integer> likely = new TreeMap<>();
+        Map<String, Integer> correctModes = new TreeMap<>();
+        owned.forEach(set -> compare(volumes, volumes(set.getSpec().getTemplate()), correctModes));
+        compare(volumes, applied(deployment), correctModes);
+        Map<String, Integer> likelyModes = new TreeMap<>();
         String handedOver = Pattern.quote(deployment.getMetadata().getName()) + "-[a-z0-9]{5}-[a-z0-9]+";
         if (owned.stream().anyMatch(set -> set.getMetadata().getName().matches(handedOver))) {
-            doubtful("", volumes, likely);
-            likely.keySet().removeAll(right.keySet());
+            findImplausible("", volumes, likelyModes);
+            likelyModes.keySet().removeAll(correctModes.keySet());
         }
-        return right.isEmpty() && likely.isEmpty()
+        return correctModes.isEmpty() && likelyModes.isEmpty()
                 ? Optional.empty()
-                : Optional.of(of(deployment, volumes, right, likely));
+                : Optional.of(of(deployment, volumes, correctModes, likelyModes));
     }
 
     private static SpoiledModes of(
-            Deployment deployment, JsonNode volumes, Map<String, Integer> right, Map<String, Integer> likely) {
+            Deployment deployment,
+            JsonNode volumes,
+            Map<String, Integer> correctModes,
+            Map<String, Integer> likelyModes) {
         List<String> changes = new ArrayList<>();
         ArrayNode patch = Json.createArrayNode();
-        Map<String, Integer> all = new TreeMap<>(right);
-        all.putAll(likely);
+        Map<String, Integer> all = new TreeMap<>(correctModes);
+        all.putAll(likelyModes);
         all.forEach((path, mode) -> {
             JsonNode volume = volumes.path(Integer.parseInt(path.substring(1, path.indexOf('/', 1))));
             changes.add("volume %s: %04o, it was %s%04o"
                     .formatted(
                             volume.path("name").asText(),
                             volumes.at(path).intValue(),
-                            right.containsKey(path) ? "" : "probably ",
+                            correctModes.containsKey(path) ? "" : "probably ",
                             mode));
-            String place = VOLUMES + path.substring(1);
-            patch.addObject().put("op", "test").put("path", place).set("value", volumes.at(path));
-            patch.addObject().put("op", "replace").put("path", place).put("value", mode);
+            String pointer = VOLUMES + path.substring(1);
+            patch.addObject().put("op", "test").put("path", pointer).set("value", volumes.at(path));
+            patch.addObject().put("op", "replace").put("path", pointer).put("value", mode);
         });
         return new SpoiledModes(
                 deployment.getMetadata().getNamespace(),
@@ -116,17 +119,18 @@ public record SpoiledModes(String namespace, String app, String release, List<St
         }
     }
 
-    private static void doubtful(String path, JsonNode now, Map<String, Integer> likely) {
-        for (int i = 0; i < (now.isArray() ? now.size() : 0); i++) {
-            doubtful(path + "/" + i, now.get(i), likely);
+    private static void findImplausible(String path, JsonNode current, Map<String, Integer> likelyModes) {
+        for (int i = 0; i < (current.isArray() ? current.size() : 0); i++) {
+            findImplausible(path + "/" + i, current.get(i), likelyModes);
         }
-        now.properties().forEach(field -> {
-            String place = path + "/" + field.getKey();
+        current.properties().forEach(field -> {
+            String pointer = path + "/" + field.getKey();
             if (!FileModes.FIELDS.contains(field.getKey())) {
-                doubtful(place, field.getValue(), likely);
+                findImplausible(pointer, field.getValue(), likelyModes);
             } else if (field.getValue().isInt()
                     && FileModes.mayBeMisread(field.getValue().intValue())) {
-                likely.put(place, FileModes.likely(field.getValue().intValue()));
+                likelyModes.put(
+                        pointer, FileModes.likelyOriginal(field.getValue().intValue()));
             }
         });
     }
@@ -135,30 +139,30 @@ public record SpoiledModes(String namespace, String app, String release, List<St
         return Json.valueToTree(template.getSpec().getVolumes());
     }
 
-    private static void compare(JsonNode now, JsonNode before, Map<String, Integer> right) {
-        for (int i = 0; i < now.size(); i++) {
+    private static void compare(JsonNode current, JsonNode before, Map<String, Integer> correctModes) {
+        for (int i = 0; i < current.size(); i++) {
             for (JsonNode old : before) {
-                if (withoutModes(old).equals(withoutModes(now.get(i)))) {
-                    compare("/" + i, now.get(i), old, right);
+                if (withoutModes(old).equals(withoutModes(current.get(i)))) {
+                    compare("/" + i, current.get(i), old, correctModes);
                 }
             }
         }
     }
 
     /** Compares two volumes that differ only in their modes. */
-    private static void compare(String path, JsonNode now, JsonNode before, Map<String, Integer> right) {
-        if (now.isArray()) {
-            for (int i = 0; i < now.size(); i++) {
-                compare(path + "/" + i, now.get(i), before.path(i), right);
+    private static void compare(String path, JsonNode current, JsonNode before, Map<String, Integer> correctModes) {
+        if (current.isArray()) {
+            for (int i = 0; i < current.size(); i++) {
+                compare(path + "/" + i, current.get(i), before.path(i), correctModes);
             }
         }
-        now.properties().forEach(field -> {
+        current.properties().forEach(field -> {
             JsonNode old = before.path(field.getKey());
-            String place = path + "/" + field.getKey();
+            String pointer = path + "/" + field.getKey();
             if (!FileModes.FIELDS.contains(field.getKey())) {
-                compare(place, field.getValue(), old, right);
-            } else if (old.isInt() && FileModes.spoiled(field.getValue().intValue(), old.intValue())) {
-                right.putIfAbsent(place, old.intValue());
+                compare(pointer, field.getValue(), old, correctModes);
+            } else if (old.isInt() && FileModes.isMisreadOf(field.getValue().intValue(), old.intValue())) {
+                correctModes.putIfAbsent(pointer, old.intValue());
             }
         });
     }

@@ -52,19 +52,19 @@ final class DeploymentConditions {
      * Sets the condition, unless one with the same status and reason exists. Keeps lastTransitionTime if the status is
      * unchanged.
      */
-    static List<DeploymentCondition> set(List<DeploymentCondition> conditions, DeploymentCondition wanted) {
-        DeploymentCondition current = find(conditions, wanted.getType());
-        boolean sameStatus = current != null && current.getStatus().equals(wanted.getStatus());
-        if (sameStatus && current.getReason().equals(wanted.getReason())) {
+    static List<DeploymentCondition> set(List<DeploymentCondition> conditions, DeploymentCondition desired) {
+        DeploymentCondition current = find(conditions, desired.getType());
+        boolean sameStatus = current != null && current.getStatus().equals(desired.getStatus());
+        if (sameStatus && current.getReason().equals(desired.getReason())) {
             return conditions;
         }
-        List<DeploymentCondition> result = without(conditions, wanted.getType());
+        List<DeploymentCondition> result = without(conditions, desired.getType());
         result.add(
                 sameStatus
-                        ? wanted.edit()
+                        ? desired.edit()
                                 .withLastTransitionTime(current.getLastTransitionTime())
                                 .build()
-                        : wanted);
+                        : desired);
         return result;
     }
 

@@ -55,13 +55,13 @@ public final class DeploymentController extends Controller {
             enqueueOwner(before);
             return;
         }
-        OwnerReference now = OwnerReferences.controllerOf(after);
-        OwnerReference then = before == null ? null : OwnerReferences.controllerOf(before);
-        boolean changed = !Objects.equals(now, then);
-        if (changed && then != null) {
+        OwnerReference newOwner = OwnerReferences.controllerOf(after);
+        OwnerReference oldOwner = before == null ? null : OwnerReferences.controllerOf(before);
+        boolean changed = !Objects.equals(newOwner, oldOwner);
+        if (changed && oldOwner != null) {
             enqueueOwner(before);
         }
-        if (now != null) {
+        if (newOwner != null) {
             enqueueOwner(after);
             return;
         }

@@ -91,32 +91,32 @@ final class DeploymentMath {
      *
      * @param all all ReplicaSets, including the new one
      */
-    static int newReplicas(Deployment d, List<ReplicaSet> all, ReplicaSet newOne) {
+    static int newReplicas(Deployment d, List<ReplicaSet> all, ReplicaSet newSet) {
         if (!isRollingUpdate(d)) {
             return replicas(d);
         }
         int current = ReplicaSets.sum(all, ReplicaSets::replicas);
         // Upstream skips the fencepost rule here. The result is the same, because that rule changes only
         // maxUnavailable.
-        int most = replicas(d) + maxSurge(d);
-        int now = ReplicaSets.replicas(newOne);
-        return current >= most ? now : now + Math.min(most - current, replicas(d) - now);
+        int maxTotal = replicas(d) + maxSurge(d);
+        int newSize = ReplicaSets.replicas(newSet);
+        return current >= maxTotal ? newSize : newSize + Math.min(maxTotal - current, replicas(d) - newSize);
     }
 
     /**
      * The only active ReplicaSet, or the newest if none is active. Null if there is no ReplicaSet, or if several are
      * active, in which case they are scaled proportionally.
      */
-    static ReplicaSet activeOrLatest(ReplicaSet newOne, List<ReplicaSet> old) {
-        List<ReplicaSet> active = ReplicaSets.active(ReplicaSets.with(old, newOne));
+    static ReplicaSet activeOrLatest(ReplicaSet newSet, List<ReplicaSet> old) {
+        List<ReplicaSet> active = ReplicaSets.active(ReplicaSets.with(old, newSet));
         if (active.size() == 1) {
             return active.get(0);
         }
         if (active.size() > 1) {
             return null;
         }
-        return newOne != null
-                ? newOne
+        return newSet != null
+                ? newSet
                 : old.stream().max(ReplicaSets.BY_CREATION).orElse(null);
     }
 
@@ -124,13 +124,13 @@ final class DeploymentMath {
      * Whether the new ReplicaSet's spec, desired-replicas annotation and available count all equal the Deployment's
      * replicas.
      */
-    static boolean isSaturated(Deployment d, ReplicaSet newOne) {
-        if (newOne == null) {
+    static boolean isSaturated(Deployment d, ReplicaSet newSet) {
+        if (newSet == null) {
             return false;
         }
-        return ReplicaSets.replicas(newOne) == replicas(d)
-                && String.valueOf(replicas(d)).equals(ReplicaSets.annotation(newOne, ReplicaSets.DESIRED))
-                && ReplicaSets.available(newOne) == replicas(d);
+        return ReplicaSets.replicas(newSet) == replicas(d)
+                && String.valueOf(replicas(d)).equals(ReplicaSets.annotation(newSet, ReplicaSets.DESIRED))
+                && ReplicaSets.available(newSet) == replicas(d);
     }
 
     /**
@@ -176,17 +176,17 @@ final class DeploymentMath {
         if (replicas(d) == 0) {
             return -size;
         }
-        int mostNow = replicas(d) + maxSurge(d);
-        long mostBefore = ReplicaSets.number(ReplicaSets.annotation(rs, ReplicaSets.MAX));
-        if (mostBefore == 0) {
+        int maxTotal = replicas(d) + maxSurge(d);
+        long previousMaxTotal = ReplicaSets.number(ReplicaSets.annotation(rs, ReplicaSets.MAX));
+        if (previousMaxTotal == 0) {
             // The annotation was removed, so use the current replica count as the base.
-            mostBefore =
+            previousMaxTotal =
                     d.getStatus() == null ? 0 : ReplicaSets.or0(d.getStatus().getReplicas());
-            if (mostBefore == 0) {
+            if (previousMaxTotal == 0) {
                 return 0;
             }
         }
-        double wanted = (double) ((long) size * mostNow) / mostBefore;
+        double wanted = (double) ((long) size * maxTotal) / previousMaxTotal;
         return (int) (wanted < 0 ? wanted - 0.5 : wanted + 0.5) - size;
     }
 }

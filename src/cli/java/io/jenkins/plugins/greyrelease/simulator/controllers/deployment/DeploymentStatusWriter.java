@@ -36,22 +36,22 @@ public final class DeploymentStatusWriter {
     /** Syncs the status during a rollout, including progress, the progress deadline and ReplicaSet failures. */
     void syncRollout(Replicas sets) {
         DeploymentStatus base = calculate(sets);
-        List<DeploymentCondition> conditions = withProgress(base, sets.newOne());
+        List<DeploymentCondition> conditions = withProgress(base, sets.newSet());
         DeploymentCondition failure = replicaFailure(sets);
         conditions = failure == null
                 ? DeploymentConditions.without(conditions, DeploymentConditions.REPLICA_FAILURE)
                 : DeploymentConditions.set(conditions, failure);
-        DeploymentStatus wanted = base.edit().withConditions(conditions).build();
-        if (!write(wanted)) {
-            requeueStuck(wanted);
+        DeploymentStatus desired = base.edit().withConditions(conditions).build();
+        if (!write(desired)) {
+            requeueStuck(desired);
         }
     }
 
-    private boolean write(DeploymentStatus wanted) {
-        if (wanted.equals(draft.status())) {
+    private boolean write(DeploymentStatus desired) {
+        if (desired.equals(draft.status())) {
             return false;
         }
-        draft.status(wanted);
+        draft.status(desired);
         draft.writeStatus();
         return true;
     }
@@ -64,7 +64,7 @@ public final class DeploymentStatusWriter {
         return new DeploymentStatusBuilder()
                 .withObservedGeneration(d.getMetadata().getGeneration())
                 .withReplicas(ReplicaSets.orNull(ReplicaSets.sum(all, ReplicaSets::actual)))
-                .withUpdatedReplicas(ReplicaSets.orNull(sets.newOne() == null ? 0 : ReplicaSets.actual(sets.newOne())))
+                .withUpdatedReplicas(ReplicaSets.orNull(sets.newSet() == null ? 0 : ReplicaSets.actual(sets.newSet())))
                 .withReadyReplicas(ReplicaSets.orNull(ReplicaSets.sum(all, ReplicaSets::ready)))
                 .withAvailableReplicas(ReplicaSets.orNull(available))
                 .withUnavailableReplicas(ReplicaSets.orNull(unavailable))
@@ -83,7 +83,7 @@ public final class DeploymentStatusWriter {
                 context.now());
     }
 
-    private List<DeploymentCondition> withProgress(DeploymentStatus base, ReplicaSet newOne) {
+    private List<DeploymentCondition> withProgress(DeploymentStatus base, ReplicaSet newSet) {
         List<DeploymentCondition> conditions = DeploymentConditions.of(base);
         if (!draft.hasProgressDeadline()) {
             return DeploymentConditions.without(conditions, DeploymentConditions.PROGRESSING);
@@ -95,36 +95,36 @@ public final class DeploymentStatusWriter {
         if (wasDone) {
             return conditions;
         }
-        String what = newOne == null
+        String subject = newSet == null
                 ? "Deployment \"" + draft.get().getMetadata().getName() + "\""
-                : "ReplicaSet \"" + newOne.getMetadata().getName() + "\"";
+                : "ReplicaSet \"" + newSet.getMetadata().getName() + "\"";
         if (isComplete(draft.get(), base)) {
             return DeploymentConditions.set(
                     conditions,
-                    progress("True", DeploymentConditions.NEW_AVAILABLE, what + " has successfully progressed."));
+                    progress("True", DeploymentConditions.NEW_AVAILABLE, subject + " has successfully progressed."));
         }
         if (isProgressing(draft.status(), base)) {
-            return withFreshProgress(conditions, current, what);
+            return withFreshProgress(conditions, current, subject);
         }
         if (isTimedOut(current)) {
             return DeploymentConditions.set(
                     conditions,
-                    progress("False", DeploymentConditions.TIMED_OUT, what + " has timed out progressing."));
+                    progress("False", DeploymentConditions.TIMED_OUT, subject + " has timed out progressing."));
         }
         return conditions;
     }
 
     /** Progress updates lastUpdateTime, from which the deadline is measured, and keeps lastTransitionTime. */
     private List<DeploymentCondition> withFreshProgress(
-            List<DeploymentCondition> conditions, DeploymentCondition current, String what) {
-        DeploymentCondition fresh = progress("True", "ReplicaSetUpdated", what + " is progressing.");
+            List<DeploymentCondition> conditions, DeploymentCondition current, String subject) {
+        DeploymentCondition updated = progress("True", "ReplicaSetUpdated", subject + " is progressing.");
         if (current != null && "True".equals(current.getStatus())) {
-            fresh = fresh.edit()
+            updated = updated.edit()
                     .withLastTransitionTime(current.getLastTransitionTime())
                     .build();
         }
         List<DeploymentCondition> result = DeploymentConditions.without(conditions, DeploymentConditions.PROGRESSING);
-        result.add(fresh);
+        result.add(updated);
         return result;
     }
 
@@ -134,13 +134,13 @@ public final class DeploymentStatusWriter {
 
     /** Whether all desired pods are updated and available, and no old pods remain. */
     public static boolean isComplete(Deployment d, DeploymentStatus status) {
-        int wanted = DeploymentMath.replicas(d);
-        Long seen = status.getObservedGeneration();
+        int desired = DeploymentMath.replicas(d);
+        Long observedGeneration = status.getObservedGeneration();
         Long generation = d.getMetadata().getGeneration();
-        return ReplicaSets.or0(status.getUpdatedReplicas()) == wanted
-                && ReplicaSets.or0(status.getReplicas()) == wanted
-                && ReplicaSets.or0(status.getAvailableReplicas()) == wanted
-                && (generation == null || seen != null && seen >= generation);
+        return ReplicaSets.or0(status.getUpdatedReplicas()) == desired
+                && ReplicaSets.or0(status.getReplicas()) == desired
+                && ReplicaSets.or0(status.getAvailableReplicas()) == desired
+                && (generation == null || observedGeneration != null && observedGeneration >= generation);
     }
 
     /** Whether there are more new pods, fewer old pods, or more ready or available pods. */
@@ -191,8 +191,8 @@ public final class DeploymentStatusWriter {
     /** The ReplicaFailure condition of the new ReplicaSet, or else of an old one, or null. */
     private static DeploymentCondition replicaFailure(Replicas sets) {
         List<ReplicaSet> order = new ArrayList<>(sets.old());
-        if (sets.newOne() != null) {
-            order.add(0, sets.newOne());
+        if (sets.newSet() != null) {
+            order.add(0, sets.newSet());
         }
         for (ReplicaSet rs : order) {
             if (rs.getStatus() != null && rs.getStatus().getConditions() != null) {

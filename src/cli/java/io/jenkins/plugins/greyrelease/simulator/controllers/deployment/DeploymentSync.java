@@ -72,8 +72,8 @@ final class DeploymentSync {
             status.syncRollout(sets);
             return;
         }
-        Replicas complete = sets.newOne() == null ? family.findOrCreate(owned) : sets;
-        scaler.scale(complete.newOne(), DeploymentMath.replicas(draft.get()));
+        Replicas complete = sets.newSet() == null ? family.findOrCreate(owned) : sets;
+        scaler.scale(complete.newSet(), DeploymentMath.replicas(draft.get()));
         cleanUpIfComplete(complete);
         status.syncRollout(complete);
     }
@@ -82,7 +82,7 @@ final class DeploymentSync {
         return sets.old().stream()
                 .anyMatch(rs -> ReplicaSets.actual(rs) > 0
                         || context.pods().ownedBy(rs.getMetadata().getUid()).stream()
-                                .anyMatch(pod -> !PodQueries.isOver(pod)));
+                                .anyMatch(pod -> !PodQueries.isTerminated(pod)));
     }
 
     private void cleanUpIfComplete(Replicas sets) {
@@ -115,11 +115,11 @@ final class DeploymentSync {
         if (DeploymentConditions.TIMED_OUT.equals(reason)) {
             return;
         }
-        boolean saysPaused = DeploymentConditions.PAUSED.equals(reason);
-        if (draft.paused() && !saysPaused) {
+        boolean hasPausedCondition = DeploymentConditions.PAUSED.equals(reason);
+        if (draft.paused() && !hasPausedCondition) {
             draft.progressing("Unknown", DeploymentConditions.PAUSED, "Deployment is paused");
             draft.writeStatus();
-        } else if (!draft.paused() && saysPaused) {
+        } else if (!draft.paused() && hasPausedCondition) {
             draft.progressing("Unknown", "DeploymentResumed", "Deployment is resumed");
             draft.writeStatus();
         }

@@ -33,29 +33,29 @@ final class Expectations {
     }
 
     void expectCreations(String key, int creations) {
-        Expected fresh = new Expected(time.elapsed());
-        fresh.creations = creations;
-        expected.put(key, fresh);
+        Expected entry = new Expected(time.elapsed());
+        entry.creations = creations;
+        expected.put(key, entry);
     }
 
     void expectDeletions(String key, Iterable<String> pods) {
-        Expected fresh = new Expected(time.elapsed());
-        pods.forEach(fresh.deletions::add);
-        expected.put(key, fresh);
+        Expected entry = new Expected(time.elapsed());
+        pods.forEach(entry.deletions::add);
+        expected.put(key, entry);
     }
 
     void creationObserved(String key) {
-        Expected one = expected.get(key);
-        if (one != null) {
-            one.creations--;
+        Expected entry = expected.get(key);
+        if (entry != null) {
+            entry.creations--;
         }
     }
 
     /** Counts each pod once, even if its deletion is observed repeatedly. */
     void deletionObserved(String key, String pod) {
-        Expected one = expected.get(key);
-        if (one != null) {
-            one.deletions.remove(pod);
+        Expected entry = expected.get(key);
+        if (entry != null) {
+            entry.deletions.remove(pod);
         }
     }
 
@@ -68,9 +68,9 @@ final class Expectations {
     }
 
     boolean satisfied(String key) {
-        Expected one = expected.get(key);
-        return one == null
-                || one.creations <= 0 && one.deletions.isEmpty()
-                || time.elapsed().minus(one.since).compareTo(TIMEOUT) > 0;
+        Expected entry = expected.get(key);
+        return entry == null
+                || entry.creations <= 0 && entry.deletions.isEmpty()
+                || time.elapsed().minus(entry.since).compareTo(TIMEOUT) > 0;
     }
 }

@@ -30,7 +30,7 @@ final class PodTemplates {
     private record Known(Long generation, PodTemplateSpec template, String text) {}
 
     /** Keyed by UID. Used only for lookups, so the iteration order is irrelevant. */
-    private final Map<String, Known> known = new HashMap<>();
+    private final Map<String, Known> cache = new HashMap<>();
 
     /** Whether the ReplicaSet's template equals the Deployment's. */
     boolean same(Deployment d, ReplicaSet rs) {
@@ -55,18 +55,18 @@ final class PodTemplates {
 
     /** Removes a deleted object from the cache. */
     void forget(HasMetadata object) {
-        known.remove(object.getMetadata().getUid());
+        cache.remove(object.getMetadata().getUid());
     }
 
-    private String text(HasMetadata of, PodTemplateSpec template) {
-        return text(of, template, null);
+    private String text(HasMetadata owner, PodTemplateSpec template) {
+        return text(owner, template, null);
     }
 
-    /** @param like a template that may be equal apart from the hash label, or null */
-    private String text(HasMetadata of, PodTemplateSpec template, Known like) {
-        String uid = of.getMetadata().getUid();
-        Long generation = of.getMetadata().getGeneration();
-        Known before = uid == null ? null : known.get(uid);
+    /** @param candidate a template that may be equal apart from the hash label, or null */
+    private String text(HasMetadata owner, PodTemplateSpec template, Known candidate) {
+        String uid = owner.getMetadata().getUid();
+        Long generation = owner.getMetadata().getGeneration();
+        Known before = uid == null ? null : cache.get(uid);
         if (before != null
                 && (before.template == template || generation != null && generation.equals(before.generation))) {
             return before.text;
@@ -76,10 +76,12 @@ final class PodTemplates {
         if (before != null && before.template.equals(template)) {
             text = before.text;
         } else {
-            text = like != null && isSameButForHash(like.template, template) ? like.text : canonical(template);
+            text = candidate != null && isSameButForHash(candidate.template, template)
+                    ? candidate.text
+                    : canonical(template);
         }
         if (uid != null) {
-            known.put(uid, new Known(generation, template, text));
+            cache.put(uid, new Known(generation, template, text));
         }
         return text;
     }

@@ -31,7 +31,7 @@ public final class ReplicaSetController extends Controller {
     }
 
     @Override
-    public void forget() {
+    public void reset() {
         queue.clear();
         expectations.clear();
     }
@@ -83,12 +83,12 @@ public final class ReplicaSetController extends Controller {
     }
 
     private void updated(Pod before, Pod after) {
-        OwnerReference now = OwnerReferences.controllerOf(after);
-        boolean changed = !Objects.equals(now, OwnerReferences.controllerOf(before));
+        OwnerReference owner = OwnerReferences.controllerOf(after);
+        boolean changed = !Objects.equals(owner, OwnerReferences.controllerOf(before));
         if (changed) {
             ownerKey(before).ifPresent(queue::add);
         }
-        if (now != null) {
+        if (owner != null) {
             ownerKey(after).ifPresent(queue::add);
         } else if (changed || relabelled(before, after)) {
             enqueueMatching(after);

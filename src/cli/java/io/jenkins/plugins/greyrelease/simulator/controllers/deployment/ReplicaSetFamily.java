@@ -37,15 +37,15 @@ final class ReplicaSetFamily {
 
     /** Finds the new and old ReplicaSets, and updates the annotations of the new one. Creates nothing. */
     Replicas find(List<ReplicaSet> owned) {
-        ReplicaSet newOne = matching(owned);
-        List<ReplicaSet> old = others(owned, newOne);
-        return new Replicas(newOne == null ? null : refreshed(newOne, nextRevision(old)), old);
+        ReplicaSet newSet = matching(owned);
+        List<ReplicaSet> old = others(owned, newSet);
+        return new Replicas(newSet == null ? null : refreshed(newSet, nextRevision(old)), old);
     }
 
     /** Like {@link #find}, but creates the new ReplicaSet if it does not exist. */
     Replicas findOrCreate(List<ReplicaSet> owned) {
         Replicas found = find(owned);
-        return found.newOne() != null ? found : new Replicas(create(found.old()), found.old());
+        return found.newSet() != null ? found : new Replicas(create(found.old()), found.old());
     }
 
     /** The oldest ReplicaSet with the Deployment's template, or null. */
@@ -56,11 +56,11 @@ final class ReplicaSetFamily {
                 .orElse(null);
     }
 
-    private static List<ReplicaSet> others(List<ReplicaSet> owned, ReplicaSet newOne) {
+    private static List<ReplicaSet> others(List<ReplicaSet> owned, ReplicaSet newSet) {
         List<ReplicaSet> old = new ArrayList<>(owned);
-        if (newOne != null) {
+        if (newSet != null) {
             old.removeIf(
-                    rs -> rs.getMetadata().getUid().equals(newOne.getMetadata().getUid()));
+                    rs -> rs.getMetadata().getUid().equals(newSet.getMetadata().getUid()));
         }
         return old;
     }
@@ -69,16 +69,16 @@ final class ReplicaSetFamily {
         return ReplicaSets.maxRevision(old) + 1;
     }
 
-    private ReplicaSet refreshed(ReplicaSet newOne, long revision) {
-        Map<String, String> annotations = RevisionAnnotations.forNewSet(draft.get(), newOne, revision);
+    private ReplicaSet refreshed(ReplicaSet newSet, long revision) {
+        Map<String, String> annotations = RevisionAnnotations.forNewSet(draft.get(), newSet, revision);
         Integer wanted = draft.get().getSpec().getMinReadySeconds();
-        boolean otherMinimum = ReplicaSets.or0(newOne.getSpec().getMinReadySeconds()) != ReplicaSets.or0(wanted);
-        if (otherMinimum || !annotations.equals(RevisionAnnotations.of(newOne))) {
+        boolean minReadyChanged = ReplicaSets.or0(newSet.getSpec().getMinReadySeconds()) != ReplicaSets.or0(wanted);
+        if (minReadyChanged || !annotations.equals(RevisionAnnotations.of(newSet))) {
             return context.api()
                     .update(
                             DeploymentController.WHO,
                             Kind.REPLICA_SET,
-                            newOne.edit()
+                            newSet.edit()
                                     .editMetadata()
                                     .withAnnotations(annotations)
                                     .endMetadata()
@@ -92,17 +92,17 @@ final class ReplicaSetFamily {
             draft.progressing(
                     "True",
                     "FoundNewReplicaSet",
-                    "Found new replica set \"" + newOne.getMetadata().getName() + "\"");
+                    "Found new replica set \"" + newSet.getMetadata().getName() + "\"");
             changed = true;
         }
         if (changed) {
             draft.writeStatus();
         }
-        return newOne;
+        return newSet;
     }
 
     private ReplicaSet create(List<ReplicaSet> old) {
-        ReplicaSet wanted = fresh(old);
+        ReplicaSet wanted = buildNewSet(old);
         String name = wanted.getMetadata().getName();
         ReplicaSet created;
         boolean isNew = true;
@@ -127,7 +127,7 @@ final class ReplicaSetFamily {
         return created;
     }
 
-    private ReplicaSet fresh(List<ReplicaSet> old) {
+    private ReplicaSet buildNewSet(List<ReplicaSet> old) {
         Deployment d = draft.get();
         String hash = templates.hash(d, draft.status().getCollisionCount());
         Map<String, String> labels = new TreeMap<>(
@@ -166,7 +166,7 @@ final class ReplicaSetFamily {
      */
     private Optional<ReplicaSet> ownUnderThatName(String name) {
         String namespace = draft.get().getMetadata().getNamespace();
-        ReplicaSet there = context.replicaSets()
+        ReplicaSet existing = context.replicaSets()
                 .get(namespace, name)
                 .orElseThrow(() -> new KubeException(
                         context.api().cluster(),
@@ -174,7 +174,7 @@ final class ReplicaSetFamily {
                         KubeException.Reason.NOT_FOUND,
                         404,
                         "it exists, but the controller's cache does not have it yet"));
-        return Optional.of(there)
+        return Optional.of(existing)
                 .filter(rs -> OwnerReferences.isControlledBy(rs, draft.get()))
                 .filter(rs -> templates.same(draft.get(), rs));
     }

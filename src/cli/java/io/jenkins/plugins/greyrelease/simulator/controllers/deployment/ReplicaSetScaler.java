@@ -27,10 +27,10 @@ final class ReplicaSetScaler {
      */
     void scaleAll(Replicas sets) {
         Deployment d = draft.get();
-        ReplicaSet one = DeploymentMath.activeOrLatest(sets.newOne(), sets.old());
+        ReplicaSet one = DeploymentMath.activeOrLatest(sets.newSet(), sets.old());
         if (one != null) {
             scale(one, DeploymentMath.replicas(d));
-        } else if (DeploymentMath.isSaturated(d, sets.newOne())) {
+        } else if (DeploymentMath.isSaturated(d, sets.newSet())) {
             ReplicaSets.active(sets.old()).forEach(each -> scale(each, 0));
         } else if (DeploymentMath.isRollingUpdate(d)) {
             DeploymentMath.proportional(d, ReplicaSets.active(sets.all()))

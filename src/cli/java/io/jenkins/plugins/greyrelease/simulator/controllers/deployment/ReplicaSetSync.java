@@ -235,7 +235,7 @@ final class ReplicaSetSync {
         queue.addAfter(key, next == null ? Duration.ofSeconds(minimum) : next);
     }
 
-    private static int count(List<Pod> pods, java.util.function.Predicate<Pod> what) {
-        return (int) pods.stream().filter(what).count();
+    private static int count(List<Pod> pods, java.util.function.Predicate<Pod> predicate) {
+        return (int) pods.stream().filter(predicate).count();
     }
 }

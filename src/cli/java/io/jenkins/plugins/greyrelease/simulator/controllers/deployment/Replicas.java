@@ -9,10 +9,10 @@ import java.util.List;
  * @param newOne the ReplicaSet with the Deployment's template, or null
  * @param old all others, oldest first
  */
-record Replicas(ReplicaSet newOne, List<ReplicaSet> old) {
+record Replicas(ReplicaSet newSet, List<ReplicaSet> old) {
 
     /** All ReplicaSets, with the new one last. */
     List<ReplicaSet> all() {
-        return ReplicaSets.with(old, newOne);
+        return ReplicaSets.with(old, newSet);
     }
 }

@@ -50,7 +50,7 @@ final class RevisionAnnotations {
         if (before == null || before.isEmpty() || Long.parseLong(before) < revision) {
             result.put(ReplicaSets.REVISION, Long.toString(revision));
             if (before != null) {
-                keep(result, before);
+                appendToHistory(result, before);
             }
         }
         return result;
@@ -58,12 +58,12 @@ final class RevisionAnnotations {
 
     /** Adds the desired-replicas and max-replicas annotations. */
     static void addSizes(Deployment d, Map<String, String> annotations) {
-        int wanted = DeploymentMath.replicas(d);
-        annotations.put(ReplicaSets.DESIRED, Integer.toString(wanted));
-        annotations.put(ReplicaSets.MAX, Integer.toString(wanted + DeploymentMath.maxSurge(d)));
+        int desired = DeploymentMath.replicas(d);
+        annotations.put(ReplicaSets.DESIRED, Integer.toString(desired));
+        annotations.put(ReplicaSets.MAX, Integer.toString(desired + DeploymentMath.maxSurge(d)));
     }
 
-    private static void keep(Map<String, String> annotations, String former) {
+    private static void appendToHistory(Map<String, String> annotations, String former) {
         String history = annotations.get(ReplicaSets.REVISION_HISTORY);
         if (history == null || history.isEmpty()) {
             annotations.put(ReplicaSets.REVISION_HISTORY, former);

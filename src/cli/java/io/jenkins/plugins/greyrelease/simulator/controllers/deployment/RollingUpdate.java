@@ -13,7 +13,7 @@ final class RollingUpdate {
     /**
      * Returned if a ReplicaSet has more available pods than replicas. It is still scaling down, so the sync must wait.
      */
-    private static final int UNCLEAR = -1;
+    private static final int STILL_SCALING_DOWN = -1;
 
     private final DeploymentDraft draft;
     private final ReplicaSetScaler scaler;
@@ -30,24 +30,24 @@ final class RollingUpdate {
 
     private boolean scaledNew(Replicas sets) {
         Deployment d = draft.get();
-        ReplicaSet newOne = sets.newOne();
-        int now = ReplicaSets.replicas(newOne);
-        int wanted = DeploymentMath.replicas(d);
-        int size = now >= wanted ? wanted : DeploymentMath.newReplicas(d, sets.all(), newOne);
-        scaler.scale(newOne, size);
-        return size != now;
+        ReplicaSet newSet = sets.newSet();
+        int current = ReplicaSets.replicas(newSet);
+        int desired = DeploymentMath.replicas(d);
+        int size = current >= desired ? desired : DeploymentMath.newReplicas(d, sets.all(), newSet);
+        scaler.scale(newSet, size);
+        return size != current;
     }
 
     private boolean scaledOld(Replicas sets) {
         List<ReplicaSet> old = ReplicaSets.active(sets.old());
-        int most = mostToRemove(draft.get(), sets);
-        if (old.isEmpty() || most <= 0) {
+        int maxToRemove = maxToRemove(draft.get(), sets);
+        if (old.isEmpty() || maxToRemove <= 0) {
             return false;
         }
         try {
             List<ReplicaSet> left = new ArrayList<>(old);
-            int cleaned = removeUnhealthy(left, most);
-            return cleaned != UNCLEAR && cleaned + removeHealthy(left, sets.newOne()) > 0;
+            int cleaned = removeUnhealthy(left, maxToRemove);
+            return cleaned != STILL_SCALING_DOWN && cleaned + removeHealthy(left, sets.newSet()) > 0;
         } catch (KubeException refused) {
             // As upstream, report no progress. The conflicting change requeues the Deployment.
             return false;
@@ -58,40 +58,40 @@ final class RollingUpdate {
      * The maximum number of old pods to remove: total - minimum available - unavailable new pods. Example: with 10
      * desired, maxUnavailable 2, maxSurge 3, and 13 pods of which 5 new ones crash, the result is 13 - 8 - 5 = 0.
      */
-    static int mostToRemove(Deployment d, Replicas sets) {
+    static int maxToRemove(Deployment d, Replicas sets) {
         int all = ReplicaSets.sum(sets.all(), ReplicaSets::replicas);
         int minimum = DeploymentMath.replicas(d) - DeploymentMath.maxUnavailable(d);
-        int newMissing = ReplicaSets.replicas(sets.newOne()) - ReplicaSets.available(sets.newOne());
+        int newMissing = ReplicaSets.replicas(sets.newSet()) - ReplicaSets.available(sets.newSet());
         return all - minimum - newMissing;
     }
 
     /** Removes unavailable pods first, because they would block the rollout. */
-    private int removeUnhealthy(List<ReplicaSet> old, int most) {
+    private int removeUnhealthy(List<ReplicaSet> old, int maxToRemove) {
         int removed = 0;
-        for (int i = 0; i < old.size() && removed < most; i++) {
+        for (int i = 0; i < old.size() && removed < maxToRemove; i++) {
             ReplicaSet each = old.get(i);
             int unhealthy = ReplicaSets.replicas(each) - ReplicaSets.available(each);
-            int some = Math.min(most - removed, unhealthy);
+            int count = Math.min(maxToRemove - removed, unhealthy);
             if (unhealthy != 0 && ReplicaSets.replicas(each) != 0) {
-                if (some < 0) {
-                    return UNCLEAR;
+                if (count < 0) {
+                    return STILL_SCALING_DOWN;
                 }
-                old.set(i, scaler.scale(each, ReplicaSets.replicas(each) - some));
-                removed += some;
+                old.set(i, scaler.scale(each, ReplicaSets.replicas(each) - count));
+                removed += count;
             }
         }
         return removed;
     }
 
-    private int removeHealthy(List<ReplicaSet> old, ReplicaSet newOne) {
+    private int removeHealthy(List<ReplicaSet> old, ReplicaSet newSet) {
         int minimum = DeploymentMath.replicas(draft.get()) - DeploymentMath.maxUnavailable(draft.get());
-        int spare = ReplicaSets.sum(ReplicaSets.with(old, newOne), ReplicaSets::available) - minimum;
+        int spare = ReplicaSets.sum(ReplicaSets.with(old, newSet), ReplicaSets::available) - minimum;
         int removed = 0;
         for (ReplicaSet each : old) {
-            int some = Math.min(ReplicaSets.replicas(each), spare - removed);
-            if (some > 0) {
-                scaler.scale(each, ReplicaSets.replicas(each) - some);
-                removed += some;
+            int count = Math.min(ReplicaSets.replicas(each), spare - removed);
+            if (count > 0) {
+                scaler.scale(each, ReplicaSets.replicas(each) - count);
+                removed += count;
             }
         }
         return removed;

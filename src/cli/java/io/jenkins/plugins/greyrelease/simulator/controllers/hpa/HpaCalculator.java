@@ -112,9 +112,9 @@ final class HpaCalculator {
             return proposal(
                     tolerance.holds(first.ratio()) ? current : (int) Math.ceil(first.ratio() * groups.ready()), first);
         }
-        assume(samples, groups, first.ratio(), measure, now);
+        fillMissingSamples(samples, groups, first.ratio(), measure, now);
         return proposal(
-                again(
+                recalculate(
                         current,
                         samples.size(),
                         first.ratio(),
@@ -126,7 +126,7 @@ final class HpaCalculator {
     /**
      * Fills in missing samples so that they dampen the change: full usage when scaling down, and none when scaling up.
      */
-    private static void assume(
+    private static void fillMissingSamples(
             Map<String, HpaSample> samples, HpaPodGroups groups, double ratio, Measure measure, Instant now) {
         for (String pod : groups.missing()) {
             if (ratio < 1) {
@@ -140,9 +140,9 @@ final class HpaCalculator {
         }
     }
 
-    private static int again(int current, int counted, double before, double after, Tolerance tolerance) {
-        boolean turned = before < 1 && after > 1 || before > 1 && after < 1;
-        if (tolerance.holds(after) || turned) {
+    private static int recalculate(int current, int counted, double before, double after, Tolerance tolerance) {
+        boolean directionChanged = before < 1 && after > 1 || before > 1 && after < 1;
+        if (tolerance.holds(after) || directionChanged) {
             return current;
         }
         int replicas = (int) Math.ceil(after * counted);
@@ -150,8 +150,8 @@ final class HpaCalculator {
         return wrongWay ? current : replicas;
     }
 
-    private static Proposal proposal(int replicas, Ratio seen) {
-        return new Proposal(replicas, seen.milli(), seen.percent());
+    private static Proposal proposal(int replicas, Ratio usage) {
+        return new Proposal(replicas, usage.milli(), usage.percent());
     }
 
     /** Calculates the replicas for an aggregate metric with a target for the total. */

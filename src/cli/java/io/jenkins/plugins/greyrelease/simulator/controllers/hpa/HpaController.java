@@ -16,7 +16,7 @@ import java.util.TreeMap;
  */
 public final class HpaController extends Controller {
     static final String WHO = "horizontal-pod-autoscaler";
-    private static final Duration SYNC = Duration.ofSeconds(15);
+    private static final Duration SYNC_PERIOD = Duration.ofSeconds(15);
 
     private final ControllerCache<HorizontalPodAutoscaler> hpas;
     private final HpaMetric metric;
@@ -24,7 +24,7 @@ public final class HpaController extends Controller {
     private final HpaSelectors selectors = new HpaSelectors();
 
     public HpaController(ControllerContext context, ControllerCache<HorizontalPodAutoscaler> hpas, LoadModel load) {
-        super(context, () -> SYNC);
+        super(context, () -> SYNC_PERIOD);
         this.hpas = hpas;
         this.metric = new HpaMetric(new LoadMetrics(load, context.time()));
         hpas.onChange((before, after) -> changed(after));
@@ -32,7 +32,7 @@ public final class HpaController extends Controller {
     }
 
     @Override
-    public void forget() {
+    public void reset() {
         queue.clear();
         histories.clear();
         selectors.clear();

@@ -48,14 +48,14 @@ final class HpaHistory {
 
     /** Records a recommendation and drops those older than {@code window}. */
     void recommend(Duration now, Duration window, int proposed) {
-        forget(recommendations, now, window);
+        prune(recommendations, now, window);
         recommendations.add(new Entry(now, proposed));
     }
 
     /** Records a scale event and drops those older than {@code window}. */
     void scaled(Duration now, Duration window, int from, int to) {
         List<Entry> changes = to > from ? ups : downs;
-        forget(changes, now, window);
+        prune(changes, now, window);
         changes.add(new Entry(now, Math.abs(to - from)));
     }
 
@@ -75,7 +75,7 @@ final class HpaHistory {
                 .mapToInt(Entry::number);
     }
 
-    private static void forget(List<Entry> entries, Duration now, Duration window) {
+    private static void prune(List<Entry> entries, Duration now, Duration window) {
         Iterator<Entry> all = entries.iterator();
         while (all.hasNext() && all.next().at().compareTo(now.minus(window)) < 0) {
             all.remove();

@@ -50,11 +50,11 @@ final class HpaLimits {
     /** Computes the final count, and records {@code proposed} as a recommendation. */
     static Outcome apply(HpaHistory history, Duration now, Bounds bounds, int current, int proposed) {
         return bounds.behavior() == null
-                ? plain(history, now, bounds, current, proposed)
+                ? withoutBehavior(history, now, bounds, current, proposed)
                 : withBehavior(history, now, bounds, current, proposed);
     }
 
-    private static Outcome plain(HpaHistory history, Duration now, Bounds bounds, int current, int proposed) {
+    private static Outcome withoutBehavior(HpaHistory history, Duration now, Bounds bounds, int current, int proposed) {
         int stable = history.highestInclusive(now, DOWN_WINDOW, proposed);
         history.recommend(now, DOWN_WINDOW, proposed);
         Reason able = stable == proposed
@@ -63,13 +63,13 @@ final class HpaLimits {
                         "ScaleDownStabilized",
                         "recent recommendations were higher than current one, applying the highest recent"
                                 + " recommendation");
-        int most = Math.max(2 * current, 4);
-        Reason above = bounds.max() > most ? tooFast("ScaleUpLimit", "increasing") : tooMany();
+        int upperLimit = Math.max(2 * current, 4);
+        Reason above = bounds.max() > upperLimit ? tooFast("ScaleUpLimit", "increasing") : tooMany();
         Capped capped;
         if (stable < bounds.min()) {
             capped = new Capped(bounds.min(), tooFew());
-        } else if (stable > Math.min(most, bounds.max())) {
-            capped = new Capped(Math.min(most, bounds.max()), above);
+        } else if (stable > Math.min(upperLimit, bounds.max())) {
+            capped = new Capped(Math.min(upperLimit, bounds.max()), above);
         } else {
             capped = new Capped(stable, new Reason("DesiredWithinRange", IN_RANGE));
         }
@@ -83,7 +83,7 @@ final class HpaLimits {
         int ceiling = history.highest(now, downWindow, proposed);
         int stable = Math.min(Math.max(current, floor), ceiling);
         history.recommend(now, upWindow.compareTo(downWindow) > 0 ? upWindow : downWindow, proposed);
-        Capped capped = rated(history, now, bounds, current, stable);
+        Capped capped = rateLimited(history, now, bounds, current, stable);
         return new Outcome(
                 capped.replicas(),
                 stable == proposed ? READY : stabilized(proposed >= current),
@@ -102,13 +102,13 @@ final class HpaLimits {
                                 + " recommendation");
     }
 
-    private static Capped rated(HpaHistory history, Duration now, Bounds bounds, int current, int wanted) {
+    private static Capped rateLimited(HpaHistory history, Duration now, Bounds bounds, int current, int wanted) {
         if (wanted > current) {
             int limit =
                     Math.max(current, upLimit(history, now, bounds.behavior().getScaleUp(), current));
-            int most = Math.min(bounds.max(), limit);
-            if (wanted > most) {
-                return new Capped(most, bounds.max() > limit ? tooFast("ScaleUpLimit", "increasing") : tooMany());
+            int upperLimit = Math.min(bounds.max(), limit);
+            if (wanted > upperLimit) {
+                return new Capped(upperLimit, bounds.max() > limit ? tooFast("ScaleUpLimit", "increasing") : tooMany());
             }
         } else if (wanted < current) {
             int limit =
@@ -173,8 +173,8 @@ final class HpaLimits {
         return seconds == null ? absent : Duration.ofSeconds(seconds);
     }
 
-    private static Reason tooFast(String reason, String way) {
-        return new Reason(reason, "the desired replica count is " + way + " faster than the maximum scale rate");
+    private static Reason tooFast(String reason, String direction) {
+        return new Reason(reason, "the desired replica count is " + direction + " faster than the maximum scale rate");
     }
 
     private static Reason tooMany() {

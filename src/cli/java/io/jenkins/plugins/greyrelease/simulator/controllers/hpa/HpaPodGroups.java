@@ -56,11 +56,11 @@ record HpaPodGroups(int ready, Set<String> unready, Set<String> missing, Set<Str
             return true;
         }
         Instant started = ApiTimes.parse(pod.getStatus().getStartTime());
-        Instant turned = ApiTimes.parse(condition.getLastTransitionTime());
+        Instant transitionTime = ApiTimes.parse(condition.getLastTransitionTime());
         boolean notReady = "False".equals(condition.getStatus());
         if (started.plus(CPU_INITIALIZATION).isAfter(now)) {
-            return notReady || sample.at().isBefore(turned.plus(sample.window()));
+            return notReady || sample.at().isBefore(transitionTime.plus(sample.window()));
         }
-        return notReady && started.plus(INITIAL_READINESS_DELAY).isAfter(turned);
+        return notReady && started.plus(INITIAL_READINESS_DELAY).isAfter(transitionTime);
     }
 }

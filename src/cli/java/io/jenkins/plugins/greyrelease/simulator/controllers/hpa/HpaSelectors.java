@@ -25,10 +25,10 @@ final class HpaSelectors {
     }
 
     /** The keys of all HPAs of the namespace that select any of these pods. */
-    TreeSet<String> selecting(String namespace, Collection<Pod> some) {
+    TreeSet<String> selecting(String namespace, Collection<Pod> pods) {
         TreeSet<String> found = new TreeSet<>();
         selectors.subMap(namespace + "/", namespace + "0").forEach((hpa, selector) -> {
-            if (some.stream()
+            if (pods.stream()
                     .anyMatch(
                             pod -> Selector.matches(selector, pod.getMetadata().getLabels()))) {
                 found.add(hpa);

@@ -117,25 +117,25 @@ final class HpaSync {
                 pods,
                 tolerance(),
                 context.time().now());
-        int most = 0;
-        String by = "";
-        List<MetricStatus> seen = new ArrayList<>();
+        int highest = 0;
+        String decidingMetric = "";
+        List<MetricStatus> statuses = new ArrayList<>();
         List<HpaFailure> failures = new ArrayList<>();
         for (MetricSpec each : hpa.getSpec().getMetrics()) {
             try {
-                HpaMetric.Answer answer = metric.compute(each, subject);
-                seen.add(answer.status());
-                if (by.isEmpty() || answer.replicas() > most) {
-                    most = answer.replicas();
-                    by = answer.name();
+                HpaMetric.Answer result = metric.compute(each, subject);
+                statuses.add(result.status());
+                if (decidingMetric.isEmpty() || result.replicas() > highest) {
+                    highest = result.replicas();
+                    decidingMetric = result.name();
                 }
             } catch (HpaFailure e) {
                 failures.add(e);
             }
         }
-        draft.metrics(seen);
-        boolean none = failures.size() >= hpa.getSpec().getMetrics().size();
-        if (none || !failures.isEmpty() && most < target.replicas()) {
+        draft.metrics(statuses);
+        boolean allFailed = failures.size() >= hpa.getSpec().getMetrics().size();
+        if (allFailed || !failures.isEmpty() && highest < target.replicas()) {
             HpaFailure first = failures.get(0);
             throw new HpaFailure(
                     first.reason(), "the HPA was unable to compute the replica count: " + first.getMessage());
@@ -144,8 +144,8 @@ final class HpaSync {
                 ACTIVE,
                 true,
                 "ValidMetricFound",
-                "the HPA was able to successfully calculate a replica count from " + by);
-        return most;
+                "the HPA was able to successfully calculate a replica count from " + decidingMetric);
+        return highest;
     }
 
     private Collection<Pod> podsOfThisAlone(HpaTarget target) throws HpaFailure {

@@ -54,65 +54,65 @@ public final class KedaController extends Controller {
                 || KedaHpa.target(scaledObject).isEmpty()) {
             return;
         }
-        OptionalInt held = heldAt(scaledObject);
+        OptionalInt held = pausedReplicas(scaledObject);
         if (held.isPresent()) {
             hold(scaledObject, held.getAsInt());
         }
         if (held.isPresent() || "true".equals(ReplicaSets.annotation(scaledObject, PAUSED))) {
-            takeAway(scaledObject);
+            deleteHpa(scaledObject);
         } else {
-            make(scaledObject);
+            ensureHpa(scaledObject);
         }
     }
 
     private void hold(GenericKubernetesResource scaledObject, int replicas) {
         String namespace = scaledObject.getMetadata().getNamespace();
         String target = KedaHpa.target(scaledObject);
-        boolean off = context.deployments()
+        boolean needsScaling = context.deployments()
                 .get(namespace, target)
                 .filter(each -> each.getSpec().getReplicas() != replicas)
                 .isPresent();
-        if (off) {
+        if (needsScaling) {
             context.api().scale(WHO, Kind.DEPLOYMENT, namespace, target, replicas);
         }
     }
 
-    private void takeAway(GenericKubernetesResource scaledObject) {
+    private void deleteHpa(GenericKubernetesResource scaledObject) {
         hpas.get(scaledObject.getMetadata().getNamespace(), KedaHpa.name(scaledObject))
                 .ifPresent(hpa -> context.api().deleteIfPresent(WHO, Kind.HPA, hpa));
     }
 
-    private void make(GenericKubernetesResource scaledObject) {
-        HorizontalPodAutoscaler wanted = KedaHpa.of(scaledObject);
-        Optional<HorizontalPodAutoscaler> there =
+    private void ensureHpa(GenericKubernetesResource scaledObject) {
+        HorizontalPodAutoscaler desired = KedaHpa.of(scaledObject);
+        Optional<HorizontalPodAutoscaler> existing =
                 hpas.get(scaledObject.getMetadata().getNamespace(), KedaHpa.name(scaledObject));
-        if (there.isEmpty()) {
-            context.api().create(WHO, Kind.HPA, wanted);
-        } else if (differs(there.get(), wanted)) {
+        if (existing.isEmpty()) {
+            context.api().create(WHO, Kind.HPA, desired);
+        } else if (differs(existing.get(), desired)) {
             context.api()
                     .update(
                             WHO,
                             Kind.HPA,
-                            new HorizontalPodAutoscalerBuilder(there.get())
-                                    .withSpec(wanted.getSpec())
+                            new HorizontalPodAutoscalerBuilder(existing.get())
+                                    .withSpec(desired.getSpec())
                                     .build());
         }
     }
 
     /** Does not compare the contents of behavior, because the API server fills it with defaults. */
-    private static boolean differs(HorizontalPodAutoscaler there, HorizontalPodAutoscaler wanted) {
-        boolean sameNumbers = there.getSpec()
+    private static boolean differs(HorizontalPodAutoscaler existing, HorizontalPodAutoscaler desired) {
+        boolean sameNumbers = existing.getSpec()
                         .getMinReplicas()
-                        .equals(wanted.getSpec().getMinReplicas())
-                && there.getSpec().getMaxReplicas().equals(wanted.getSpec().getMaxReplicas());
+                        .equals(desired.getSpec().getMinReplicas())
+                && existing.getSpec().getMaxReplicas().equals(desired.getSpec().getMaxReplicas());
         boolean sameBehavior =
-                wanted.getSpec().getBehavior() != null || there.getSpec().getBehavior() == null;
+                desired.getSpec().getBehavior() != null || existing.getSpec().getBehavior() == null;
         return !sameNumbers
                 || !sameBehavior
-                || !there.getSpec().getMetrics().equals(wanted.getSpec().getMetrics());
+                || !existing.getSpec().getMetrics().equals(desired.getSpec().getMetrics());
     }
 
-    private static OptionalInt heldAt(GenericKubernetesResource scaledObject) {
+    private static OptionalInt pausedReplicas(GenericKubernetesResource scaledObject) {
         String text = ReplicaSets.annotation(scaledObject, PAUSED_REPLICAS);
         return text != null && text.matches("\\d{1,6}") ? OptionalInt.of(Integer.parseInt(text)) : OptionalInt.empty();
     }

@@ -22,7 +22,7 @@ import java.util.TreeMap;
  * pod younger than the window has no sample yet.
  */
 final class LoadMetrics {
-    private static final Duration EVERY = Duration.ofSeconds(15);
+    private static final Duration SCRAPE_INTERVAL = Duration.ofSeconds(15);
     private static final Duration WINDOW = Duration.ofSeconds(30);
 
     private final LoadModel model;
@@ -50,8 +50,8 @@ final class LoadMetrics {
         Map<String, HpaSample> samples = new TreeMap<>();
         for (Pod pod : pods) {
             if (measured(pod, taken)) {
-                boolean all = load.get().sharing() == Sharing.PER_POD;
-                double share = all ? total : PodQueries.serves(pod) ? total / serving : 0;
+                boolean isPerPod = load.get().sharing() == Sharing.PER_POD;
+                double share = isPerPod ? total : PodQueries.serves(pod) ? total / serving : 0;
                 long used = Math.min(Math.round(share), limit(pod, metric));
                 samples.put(pod.getMetadata().getName(), new HpaSample(used, taken, WINDOW));
             }
@@ -72,7 +72,7 @@ final class LoadMetrics {
     }
 
     private Instant lastScrape() {
-        long since = time.elapsed().toNanos() % EVERY.toNanos();
+        long since = time.elapsed().toNanos() % SCRAPE_INTERVAL.toNanos();
         return time.now().minusNanos(since);
     }
 

@@ -69,7 +69,7 @@ public final class LoadModel {
     }
 
     /** Whether the app has any load. */
-    public boolean knows(String namespace, String app) {
+    public boolean hasLoad(String namespace, String app) {
         return loads.keySet().stream()
                 .anyMatch(key -> key.namespace().equals(namespace) && key.app().equals(app));
     }

@@ -81,7 +81,7 @@ public final class LoadTrace {
         if (before.getKey().equals(after.getKey())) {
             return before.getValue();
         }
-        double way = (double) (now - before.getKey()) / (after.getKey() - before.getKey());
-        return before.getValue() + way * (after.getValue() - before.getValue());
+        double fraction = (double) (now - before.getKey()) / (after.getKey() - before.getKey());
+        return before.getValue() + fraction * (after.getValue() - before.getValue());
     }
 }

@@ -35,9 +35,9 @@ public final class MetricsServer {
     public List<GenericKubernetesResource> list(String namespace) {
         List<GenericKubernetesResource> all = new ArrayList<>();
         for (Deployment app : context.deployments().list(namespace)) {
-            String inside = app.getMetadata().getNamespace();
-            if (load.knows(inside, app.getMetadata().getName())) {
-                all.addAll(of(inside, app));
+            String appNamespace = app.getMetadata().getNamespace();
+            if (load.hasLoad(appNamespace, app.getMetadata().getName())) {
+                all.addAll(of(appNamespace, app));
             }
         }
         return all;

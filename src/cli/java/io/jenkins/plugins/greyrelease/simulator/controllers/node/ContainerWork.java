@@ -12,7 +12,7 @@ import java.util.List;
  * @param message the termination message, or an empty string
  * @param log the log lines, which are written at equal intervals
  */
-public record ContainerWork(Duration takes, int exitCode, String reason, String message, List<String> log) {
+public record ContainerWork(Duration duration, int exitCode, String reason, String message, List<String> log) {
     /** Succeeds after 30 seconds without output. */
     public static final ContainerWork DONE = succeeds(Duration.ofSeconds(30), "", List.of());
 
@@ -20,12 +20,12 @@ public record ContainerWork(Duration takes, int exitCode, String reason, String 
         log = List.copyOf(log);
     }
 
-    public static ContainerWork succeeds(Duration takes, String message, List<String> log) {
-        return new ContainerWork(takes, 0, "Completed", message, log);
+    public static ContainerWork succeeds(Duration duration, String message, List<String> log) {
+        return new ContainerWork(duration, 0, "Completed", message, log);
     }
 
-    public static ContainerWork fails(Duration takes, int exitCode, List<String> log) {
-        return new ContainerWork(takes, exitCode, "Error", "", log);
+    public static ContainerWork fails(Duration duration, int exitCode, List<String> log) {
+        return new ContainerWork(duration, exitCode, "Error", "", log);
     }
 
     /** A container that is OOM-killed after the given time. */

@@ -20,11 +20,11 @@ public final class ImageBehaviours {
     private final List<Rule> rules = new ArrayList<>();
     private final List<WorkRule> works = new ArrayList<>();
     private final Set<String> brokenVolumes = new TreeSet<>();
-    private ImageBehaviour usual = ImageBehaviour.NORMAL;
+    private ImageBehaviour defaultBehaviour = ImageBehaviour.NORMAL;
 
     /** Sets the behaviour of images that no rule matches. */
-    public void usual(ImageBehaviour behaviour) {
-        usual = behaviour;
+    public void setDefault(ImageBehaviour behaviour) {
+        defaultBehaviour = behaviour;
     }
 
     /**
@@ -61,7 +61,7 @@ public final class ImageBehaviours {
                 return each.behaviour;
             }
         }
-        return usual;
+        return defaultBehaviour;
     }
 
     ContainerWork work(String image, Pod pod) {

@@ -15,9 +15,9 @@ import java.util.Optional;
  * Always) keep running afterwards.
  */
 final class InitPhase {
-    private static final Duration EACH = Duration.ofSeconds(1);
-    private static final Duration LOOK_AGAIN = Duration.ofSeconds(10);
-    private static final One TO_COME = new One(State.WAITING, "PodInitializing", null, null, 0);
+    private static final Duration INIT_DURATION = Duration.ofSeconds(1);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(10);
+    private static final One NOT_STARTED = new One(State.WAITING, "PodInitializing", null, null, 0);
 
     /**
      * The progress of the init containers.
@@ -35,8 +35,10 @@ final class InitPhase {
     private InitPhase() {}
 
     /** The states before the first init container has started. */
-    static List<One> ahead(Pod pod) {
-        return pod.getSpec().getInitContainers().stream().map(each -> TO_COME).toList();
+    static List<One> initialStates(Pod pod) {
+        return pod.getSpec().getInitContainers().stream()
+                .map(each -> NOT_STARTED)
+                .toList();
     }
 
     /**
@@ -48,38 +50,39 @@ final class InitPhase {
         boolean broken = pod.getSpec().getContainers().stream()
                 .anyMatch(each -> host.images().of(each.getImage()).initFails());
         for (Container each : all) {
-            boolean stays = "Always".equals(each.getRestartPolicy());
+            boolean isSidecar = "Always".equals(each.getRestartPolicy());
             Optional<String> unmet = host.unmet(pod, PodNeeds.of(each));
-            Optional<One> trouble = unmet.map(why -> new One(State.WAITING, "CreateContainerConfigError", why, null, 0))
-                    .or(() -> host.refusal(pod, each, host.images().of(each.getImage()))
+            Optional<One> failure = unmet.map(
+                            reason -> new One(State.WAITING, "CreateContainerConfigError", reason, null, 0))
+                    .or(() -> host.pullError(pod, each, host.images().of(each.getImage()))
                             .map(why -> new One(
                                     State.WAITING,
                                     "ErrImagePull",
                                     "Failed to pull image \"" + each.getImage() + "\": " + why,
                                     null,
                                     0)));
-            if (trouble.isEmpty() && broken && !stays) {
+            if (failure.isEmpty() && broken && !isSidecar) {
                 Duration wait = PodTimes.backOff(failures + 1);
-                String what = "back-off " + wait.toSeconds() + "s restarting failed container=" + each.getName();
-                states.add(new One(State.CRASHED, "CrashLoopBackOff", what, host.now(), failures));
-                return stuck(all, states, wait.plus(EACH));
+                String message = "back-off " + wait.toSeconds() + "s restarting failed container=" + each.getName();
+                states.add(new One(State.CRASHED, "CrashLoopBackOff", message, host.now(), failures));
+                return stuck(all, states, wait.plus(INIT_DURATION));
             }
-            if (trouble.isPresent()) {
-                states.add(trouble.get());
-                return stuck(all, states, LOOK_AGAIN);
+            if (failure.isPresent()) {
+                states.add(failure.get());
+                return stuck(all, states, RETRY_INTERVAL);
             }
             states.add(
-                    stays
+                    isSidecar
                             ? new One(State.READY, null, null, host.now(), 0)
                             : new One(State.ENDED, "Completed", "", host.now(), 0));
         }
-        return new Progress(states, true, EACH.multipliedBy(all.size()));
+        return new Progress(states, true, INIT_DURATION.multipliedBy(all.size()));
     }
 
-    private static Progress stuck(List<Container> all, List<One> states, Duration again) {
+    private static Progress stuck(List<Container> all, List<One> states, Duration retryDelay) {
         while (states.size() < all.size()) {
-            states.add(TO_COME);
+            states.add(NOT_STARTED);
         }
-        return new Progress(states, false, again);
+        return new Progress(states, false, retryDelay);
     }
 }

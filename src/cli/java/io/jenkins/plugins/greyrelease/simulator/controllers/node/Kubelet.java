@@ -39,7 +39,7 @@ public final class Kubelet {
      */
     public void nodeDown(String node) {
         if (down.putIfAbsent(node, host.time().elapsed()) == null) {
-            on(node).forEach(PodLife::freeze);
+            podsOn(node).forEach(PodLife::freeze);
             listeners.forEach(each -> each.accept(node));
         }
     }
@@ -51,9 +51,9 @@ public final class Kubelet {
     public void nodeBack(String node) {
         if (down.remove(node) != null) {
             reportStart(node);
-            for (PodLife each : on(node)) {
+            for (PodLife each : podsOn(node)) {
                 if (each.pod().getMetadata().getDeletionTimestamp() != null) {
-                    each.endAgain();
+                    each.resumeTermination();
                 } else {
                     each.begin();
                 }
@@ -89,11 +89,11 @@ public final class Kubelet {
     }
 
     /** The elapsed simulation time at which the node went down. */
-    Duration silentSince(String node) {
+    Duration downSince(String node) {
         return down.get(node);
     }
 
-    List<String> silentNodes() {
+    List<String> downNodes() {
         return List.copyOf(down.keySet());
     }
 
@@ -104,19 +104,19 @@ public final class Kubelet {
 
     /** After a restart the node reports a new boot ID, even if its outage was too short to be detected. */
     private void reportStart(String name) {
-        host.api().find(Kind.NODE, null, name).map(NodeStatuses::started).ifPresent(node -> {
-            boolean marked = node.getStatus().getConditions().stream()
+        host.api().find(Kind.NODE, null, name).map(NodeStatuses::rebooted).ifPresent(node -> {
+            boolean isNotReady = node.getStatus().getConditions().stream()
                     .anyMatch(each -> "Ready".equals(each.getType()) && !"True".equals(each.getStatus()));
             String message = "kubelet is posting ready status";
             host.api()
                     .updateStatus(
                             WHO,
                             Kind.NODE,
-                            marked ? NodeStatuses.ready(node, "True", "KubeletReady", message, host.now()) : node);
+                            isNotReady ? NodeStatuses.ready(node, "True", "KubeletReady", message, host.now()) : node);
         });
     }
 
-    private List<PodLife> on(String node) {
+    private List<PodLife> podsOn(String node) {
         return lives.values().stream()
                 .filter(each -> PodQueries.node(each.pod()).equals(node))
                 .toList();
@@ -141,13 +141,13 @@ public final class Kubelet {
             life = new PodLife(host, after);
             lives.put(uid, life);
         }
-        life.seen(after);
+        life.update(after);
         if (isDown(PodQueries.node(after))) {
             return;
         }
         if (after.getMetadata().getDeletionTimestamp() != null) {
-            life.end();
-        } else if (isNew && !PodQueries.isOver(after)) {
+            life.terminate();
+        } else if (isNew && !PodQueries.isTerminated(after)) {
             life.begin();
         }
     }

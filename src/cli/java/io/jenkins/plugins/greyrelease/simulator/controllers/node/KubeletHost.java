@@ -28,7 +28,7 @@ final class KubeletHost {
     private final RandomGenerator random;
     private final ImageBehaviours images;
     /** The time at which each image is, or will be, available on each node. */
-    private final Map<String, Duration> onNode = new TreeMap<>();
+    private final Map<String, Duration> imageAvailableAt = new TreeMap<>();
 
     private int addresses;
     private ToDoubleFunction<Pod> loads = pod -> 1;
@@ -52,8 +52,8 @@ final class KubeletHost {
         return images;
     }
 
-    void loads(ToDoubleFunction<Pod> others) {
-        loads = others;
+    void loads(ToDoubleFunction<Pod> newLoads) {
+        loads = newLoads;
     }
 
     /** See {@link Kubelet#loads}. */
@@ -70,9 +70,9 @@ final class KubeletHost {
      * The error from pulling the image, or empty if the pull succeeds or is not needed. Like the real kubelet, this
      * skips a missing pull secret and leaves the outcome to the registry.
      */
-    Optional<String> refusal(Pod pod, Container container, ImageBehaviour behaviour) {
-        Duration there = onNode.get(PodQueries.node(pod) + " " + container.getImage());
-        boolean cached = there != null && there.compareTo(time.elapsed()) <= 0;
+    Optional<String> pullError(Pod pod, Container container, ImageBehaviour behaviour) {
+        Duration availableAt = imageAvailableAt.get(PodQueries.node(pod) + " " + container.getImage());
+        boolean cached = availableAt != null && availableAt.compareTo(time.elapsed()) <= 0;
         if (cached && !"Always".equals(container.getImagePullPolicy())) {
             return Optional.empty();
         }
@@ -109,14 +109,14 @@ final class KubeletHost {
     Duration pulled(String node, Container container, ImageBehaviour behaviour) {
         Duration now = time.elapsed();
         String key = node + " " + container.getImage();
-        Duration there = onNode.get(key);
-        if (there == null || "Always".equals(container.getImagePullPolicy()) && there.compareTo(now) <= 0) {
+        Duration availableAt = imageAvailableAt.get(key);
+        if (availableAt == null || "Always".equals(container.getImagePullPolicy()) && availableAt.compareTo(now) <= 0) {
             // Pulling a cached image only fetches its digest from the registry.
-            Duration pull = there == null ? behaviour.pull() : Duration.ofMillis(200);
-            there = now.plus(pull);
-            onNode.put(key, there);
+            Duration pull = availableAt == null ? behaviour.pull() : Duration.ofMillis(200);
+            availableAt = now.plus(pull);
+            imageAvailableAt.put(key, availableAt);
         }
-        Duration left = there.minus(now);
+        Duration left = availableAt.minus(now);
         return left.isNegative() ? Duration.ZERO : left;
     }
 

@@ -25,12 +25,12 @@ record NodeCapacity(long milliCpu, long memory) {
         NodeCapacity sum = sum(pod.getSpec().getContainers(), false);
         List<Container> inits = pod.getSpec().getInitContainers();
         NodeCapacity sidecars = sum(inits, true);
-        NodeCapacity most = NONE;
+        NodeCapacity largestInit = NONE;
         for (Container each : inits == null ? List.<Container>of() : inits) {
-            most = most.max(requests(each));
+            largestInit = largestInit.max(requests(each));
         }
         Map<String, Quantity> overhead = pod.getSpec().getOverhead();
-        return sum.plus(sidecars).max(most).plus(overhead == null ? NONE : of(overhead));
+        return sum.plus(sidecars).max(largestInit).plus(overhead == null ? NONE : of(overhead));
     }
 
     static NodeCapacity of(Map<String, Quantity> resources) {

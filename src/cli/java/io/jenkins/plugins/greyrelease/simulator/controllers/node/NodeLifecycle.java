@@ -39,9 +39,9 @@ public final class NodeLifecycle extends Controller {
 
     /** After a restart, the controller detects unreachable nodes from their stale heartbeats. */
     @Override
-    public void forget() {
+    public void reset() {
         queue.clear();
-        kubelet.silentNodes().forEach(this::heartbeat);
+        kubelet.downNodes().forEach(this::heartbeat);
     }
 
     private void heartbeat(String node) {
@@ -62,14 +62,14 @@ public final class NodeLifecycle extends Controller {
             taint(node, false);
             return;
         }
-        Duration silent = context.time().elapsed().minus(kubelet.silentSince(name));
-        if (silent.compareTo(GRACE) < 0) {
-            queue.addAfter(name, GRACE.minus(silent));
+        Duration downtime = context.time().elapsed().minus(kubelet.downSince(name));
+        if (downtime.compareTo(GRACE) < 0) {
+            queue.addAfter(name, GRACE.minus(downtime));
             return;
         }
         markUnknown(node);
         taint(context.api().get(Kind.NODE, null, name), true);
-        evict(name, silent.minus(GRACE));
+        evict(name, downtime.minus(GRACE));
     }
 
     private void markUnknown(Node node) {
@@ -96,12 +96,12 @@ public final class NodeLifecycle extends Controller {
                 .toList();
     }
 
-    private void markNotReady(Pod seen) {
+    private void markNotReady(Pod cached) {
         Pod live = context.api()
                 .find(
                         Kind.POD,
-                        seen.getMetadata().getNamespace(),
-                        seen.getMetadata().getName())
+                        cached.getMetadata().getNamespace(),
+                        cached.getMetadata().getName())
                 .orElse(null);
         if (live == null || !PodQueries.isReady(live)) {
             return;

@@ -16,7 +16,7 @@ final class NodeRules {
     private NodeRules() {}
 
     /** The scheduler's message for why the pod cannot run on the node, or null if it can. */
-    static String refusal(Pod pod, Node node) {
+    static String rejectionReason(Pod pod, Node node) {
         if (Boolean.TRUE.equals(node.getSpec().getUnschedulable())
                 && !tolerates(pod, "node.kubernetes.io/unschedulable", "", "NoSchedule")) {
             return "node(s) were unschedulable";
@@ -24,9 +24,9 @@ final class NodeRules {
         for (Taint each : node.getSpec().getTaints() == null
                 ? List.<Taint>of()
                 : node.getSpec().getTaints()) {
-            boolean keepsOff = !"PreferNoSchedule".equals(each.getEffect());
+            boolean blocksScheduling = !"PreferNoSchedule".equals(each.getEffect());
             String value = each.getValue() == null ? "" : each.getValue();
-            if (keepsOff && !tolerates(pod, each.getKey(), value, each.getEffect())) {
+            if (blocksScheduling && !tolerates(pod, each.getKey(), value, each.getEffect())) {
                 return "node(s) had untolerated taint {" + each.getKey() + ": " + value + "}";
             }
         }

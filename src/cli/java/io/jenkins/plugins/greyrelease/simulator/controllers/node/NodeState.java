@@ -14,10 +14,10 @@ import java.util.TreeMap;
 
 /** The scheduler's view of a node: its allocatable resources and its assigned pods. */
 final class NodeState {
-    private static final long USUAL_PODS = 110;
+    private static final long DEFAULT_MAX_PODS = 110;
 
     private final Map<String, Pod> pods = new TreeMap<>();
-    private final Map<String, Pod> avoiding = new TreeMap<>();
+    private final Map<String, Pod> antiAffinityPods = new TreeMap<>();
     /**
      * Pod counts by owner UID. A hash map, because it is read on every node for each pod that is scheduled, and never
      * iterated.
@@ -26,7 +26,7 @@ final class NodeState {
 
     private Node node;
     private NodeCapacity allocatable = NodeCapacity.NONE;
-    private long mostPods;
+    private long maxPods;
     private NodeCapacity used = NodeCapacity.NONE;
 
     /** The Node object, or null while only its pods have been observed. */
@@ -44,14 +44,16 @@ final class NodeState {
         return labels == null ? null : labels.get(key);
     }
 
-    void is(Node newNode) {
+    void setNode(Node newNode) {
         node = newNode;
-        Map<String, Quantity> has = newNode == null || newNode.getStatus() == null
+        Map<String, Quantity> resources = newNode == null || newNode.getStatus() == null
                 ? Map.of()
                 : Optional.ofNullable(newNode.getStatus().getAllocatable()).orElse(Map.of());
-        allocatable = NodeCapacity.of(has);
-        Quantity most = has.get("pods");
-        mostPods = most == null ? USUAL_PODS : most.getNumericalAmount().longValue();
+        allocatable = NodeCapacity.of(resources);
+        Quantity podLimit = resources.get("pods");
+        maxPods = podLimit == null
+                ? DEFAULT_MAX_PODS
+                : podLimit.getNumericalAmount().longValue();
     }
 
     void add(Pod pod) {
@@ -60,7 +62,7 @@ final class NodeState {
         if (before != null && before.getSpec() == pod.getSpec() && owner(before).equals(owner(pod))) {
             // The spec is unchanged, as after a status update, so the resource usage is too.
             pods.put(key, pod);
-            avoiding.replace(key, pod);
+            antiAffinityPods.replace(key, pod);
             return;
         }
         remove(pod);
@@ -68,7 +70,7 @@ final class NodeState {
         used = used.plus(NodeCapacity.of(pod));
         perOwner.merge(owner(pod), 1, Integer::sum);
         if (!PodAffinity.antiAffinity(pod).isEmpty()) {
-            avoiding.put(key, pod);
+            antiAffinityPods.put(key, pod);
         }
     }
 
@@ -77,7 +79,7 @@ final class NodeState {
         if (before != null) {
             used = used.minus(NodeCapacity.of(before));
             perOwner.merge(owner(before), -1, (have, less) -> have + less == 0 ? null : have + less);
-            avoiding.remove(ControllerCache.key(pod));
+            antiAffinityPods.remove(ControllerCache.key(pod));
         }
     }
 
@@ -86,8 +88,8 @@ final class NodeState {
     }
 
     /** The pods with required anti-affinity. */
-    Collection<Pod> avoiding() {
-        return avoiding.values();
+    Collection<Pod> antiAffinityPods() {
+        return antiAffinityPods.values();
     }
 
     /** The number of pods on this node from the same ReplicaSet, or 0 for a pod without a controller. */
@@ -110,6 +112,6 @@ final class NodeState {
     }
 
     boolean isFull() {
-        return pods.size() >= mostPods;
+        return pods.size() >= maxPods;
     }
 }

@@ -11,7 +11,7 @@ final class NodeStatuses {
     private NodeStatuses() {}
 
     /** Returns the node after a reboot, with a new boot ID that is derived only from the previous one. */
-    static Node started(Node node) {
+    static Node rebooted(Node node) {
         String last = node.getStatus() == null || node.getStatus().getNodeInfo() == null
                 ? node.getMetadata().getName()
                 : node.getStatus().getNodeInfo().getBootID();

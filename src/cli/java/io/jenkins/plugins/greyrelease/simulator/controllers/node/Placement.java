@@ -31,18 +31,18 @@ final class Placement {
 
     /** @param nodes all known nodes */
     static Result of(Pod pod, Collection<NodeState> nodes, RandomGenerator ties) {
-        NodeCapacity wanted = NodeCapacity.of(pod);
+        NodeCapacity requests = NodeCapacity.of(pod);
         PodAffinity neighbours = new PodAffinity(pod, nodes);
-        Map<String, Integer> refusals = new TreeMap<>();
+        Map<String, Integer> reasons = new TreeMap<>();
         List<NodeState> best = new ArrayList<>();
         long highest = Long.MIN_VALUE;
         for (NodeState node : nodes) {
-            String refusal = refusal(pod, wanted, node, neighbours);
-            if (refusal != null) {
-                refusals.merge(refusal, 1, Integer::sum);
+            String reason = rejectionReason(pod, requests, node, neighbours);
+            if (reason != null) {
+                reasons.merge(reason, 1, Integer::sum);
                 continue;
             }
-            long score = freeAfter(wanted, node) - neighbours.loss(node);
+            long score = freeAfter(requests, node) - neighbours.penalty(node);
             if (score > highest) {
                 best.clear();
                 highest = score;
@@ -52,14 +52,14 @@ final class Placement {
             }
         }
         if (best.isEmpty()) {
-            return new Result.Nowhere(message(nodes.size(), refusals));
+            return new Result.Nowhere(message(nodes.size(), reasons));
         }
         return new Result.On(
                 best.get(best.size() == 1 ? 0 : ties.nextInt(best.size())).name());
     }
 
-    private static String refusal(Pod pod, NodeCapacity wanted, NodeState node, PodAffinity neighbours) {
-        String rule = NodeRules.refusal(pod, node.node());
+    private static String rejectionReason(Pod pod, NodeCapacity requests, NodeState node, PodAffinity neighbours) {
+        String rule = NodeRules.rejectionReason(pod, node.node());
         if (rule != null) {
             return rule;
         }
@@ -67,21 +67,21 @@ final class Placement {
         if (node.isFull()) {
             return "Too many pods";
         }
-        if (wanted.milliCpu() > 0 && wanted.milliCpu() > free.milliCpu()) {
+        if (requests.milliCpu() > 0 && requests.milliCpu() > free.milliCpu()) {
             return "Insufficient cpu";
         }
-        if (wanted.memory() > 0 && wanted.memory() > free.memory()) {
+        if (requests.memory() > 0 && requests.memory() > free.memory()) {
             return "Insufficient memory";
         }
-        return neighbours.refusal(node);
+        return neighbours.rejectionReason(node);
     }
 
     /**
      * The mean percentage of free CPU and memory after placing the pod. Example: with 4 of 16 cores and 32 of 64 GiB
      * free, the result is (25 + 50) / 2 = 37.
      */
-    static long freeAfter(NodeCapacity wanted, NodeState node) {
-        NodeCapacity free = node.free().minus(wanted);
+    static long freeAfter(NodeCapacity requests, NodeState node) {
+        NodeCapacity free = node.free().minus(requests);
         NodeCapacity all = node.allocatable();
         return (share(free.milliCpu(), all.milliCpu()) + share(free.memory(), all.memory())) / 2;
     }
@@ -90,10 +90,10 @@ final class Placement {
         return all == 0 ? 0 : Math.max(0, free) * 100 / all;
     }
 
-    private static String message(int nodes, Map<String, Integer> refusals) {
+    private static String message(int nodes, Map<String, Integer> reasons) {
         StringBuilder message = new StringBuilder("0/" + nodes + " nodes are available");
         String separator = ": ";
-        for (Map.Entry<String, Integer> each : refusals.entrySet()) {
+        for (Map.Entry<String, Integer> each : reasons.entrySet()) {
             message.append(separator).append(each.getValue()).append(' ').append(each.getKey());
             separator = ", ";
         }

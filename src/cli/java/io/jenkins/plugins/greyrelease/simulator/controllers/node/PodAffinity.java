@@ -10,7 +10,7 @@ import java.util.Objects;
 
 /** The scheduling rules that depend on other pods: required affinity, anti-affinity and topology spread. */
 final class PodAffinity {
-    private static final int SIBLING = 20;
+    private static final int SIBLING_PENALTY = 20;
 
     /** A node with a pod whose anti-affinity excludes the incoming pod from that topology domain. */
     private record Avoided(NodeState by, String topologyKey) {}
@@ -29,13 +29,13 @@ final class PodAffinity {
     }
 
     /** The scheduler's message for why the pod cannot run on the node, or null if it can. */
-    String refusal(NodeState node) {
+    String rejectionReason(NodeState node) {
         for (PodAffinityTerm each : antiAffinity(pod)) {
             if (has(node, each, pod)) {
                 return "node(s) didn't match pod anti-affinity rules";
             }
         }
-        if (isAvoidedBySomeone(node)) {
+        if (violatesExistingAntiAffinity(node)) {
             return "node(s) didn't satisfy existing pods anti-affinity rules";
         }
         for (PodAffinityTerm each : affinity()) {
@@ -43,18 +43,18 @@ final class PodAffinity {
                 return "node(s) didn't match pod affinity rules";
             }
         }
-        return spread.refusal(node);
+        return spread.rejectionReason(node);
     }
 
     /**
      * The node's score penalty for nearby pods. A pod without spread constraints is spread away from the pods of its
      * ReplicaSet.
      */
-    int loss(NodeState node) {
-        return spread.isSaid() ? spread.loss(node) : SIBLING * node.siblings(pod);
+    int penalty(NodeState node) {
+        return spread.hasConstraints() ? spread.loss(node) : SIBLING_PENALTY * node.siblings(pod);
     }
 
-    private boolean isAvoidedBySomeone(NodeState node) {
+    private boolean violatesExistingAntiAffinity(NodeState node) {
         for (Avoided each : avoided) {
             if (sameDomain(node, each.by, each.topologyKey)) {
                 return true;
@@ -67,7 +67,7 @@ final class PodAffinity {
     private static List<Avoided> avoided(Pod pod, Collection<NodeState> nodes) {
         List<Avoided> result = new ArrayList<>();
         for (NodeState other : nodes) {
-            for (Pod each : other.avoiding()) {
+            for (Pod each : other.antiAffinityPods()) {
                 for (PodAffinityTerm term : antiAffinity(each)) {
                     if (matches(term, each, pod)) {
                         result.add(new Avoided(other, term.getTopologyKey()));
@@ -78,11 +78,11 @@ final class PodAffinity {
         return result;
     }
 
-    private boolean has(NodeState node, PodAffinityTerm term, Pod whose) {
+    private boolean has(NodeState node, PodAffinityTerm term, Pod termOwner) {
         for (NodeState other : nodes) {
             if (sameDomain(node, other, term.getTopologyKey())) {
                 for (Pod each : other.pods()) {
-                    if (matches(term, whose, each)) {
+                    if (matches(term, termOwner, each)) {
                         return true;
                     }
                 }
@@ -97,13 +97,13 @@ final class PodAffinity {
         return !any && matches(term, pod, pod);
     }
 
-    private static boolean matches(PodAffinityTerm term, Pod whose, Pod other) {
+    private static boolean matches(PodAffinityTerm term, Pod termOwner, Pod other) {
         List<String> namespaces = term.getNamespaces();
         boolean own = namespaces == null || namespaces.isEmpty();
         String namespace = other.getMetadata().getNamespace();
         boolean inNamespace = term.getNamespaceSelector() != null
                 || (own
-                        ? Objects.equals(namespace, whose.getMetadata().getNamespace())
+                        ? Objects.equals(namespace, termOwner.getMetadata().getNamespace())
                         : namespaces.contains(namespace));
         return inNamespace
                 && Selector.matches(term.getLabelSelector(), other.getMetadata().getLabels());

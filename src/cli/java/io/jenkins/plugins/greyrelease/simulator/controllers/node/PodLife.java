@@ -20,15 +20,15 @@ import java.util.Optional;
 
 /** The lifecycle of one pod on its node: volume mounts, image pull, start, readiness, crashes and termination. */
 final class PodLife {
-    private static final Duration FIRST_LOOK = Duration.ofMillis(50);
-    private static final Duration PULL_FAILS = Duration.ofSeconds(1);
-    private static final Duration CONFIGURE_AGAIN = Duration.ofSeconds(10);
+    private static final Duration SYNC_DELAY = Duration.ofMillis(50);
+    private static final Duration PULL_FAILURE_DELAY = Duration.ofSeconds(1);
+    private static final Duration CONFIG_RETRY_INTERVAL = Duration.ofSeconds(10);
     /** The seconds between two logged errors of a pod under normal load. */
     private static final int ERROR_INTERVAL = 5;
     /** The exit code of a process that was terminated by SIGTERM. */
     private static final int TERMINATED = 143;
 
-    private static final long CRASHES_FORGOTTEN_SECONDS = 600;
+    private static final long BACKOFF_RESET_SECONDS = 600;
 
     private final KubeletHost host;
     private final List<One> containers = new ArrayList<>();
@@ -38,7 +38,7 @@ final class PodLife {
     private String ip;
     private String startedAt;
     /** Incremented to cancel all scheduled steps. */
-    private int plan;
+    private int generation;
 
     private boolean ending;
     /** Whether the pod was terminated because its active deadline expired. */
@@ -47,7 +47,7 @@ final class PodLife {
     PodLife(KubeletHost host, Pod pod) {
         this.host = host;
         this.pod = pod;
-        this.inits = InitPhase.ahead(pod);
+        this.inits = InitPhase.initialStates(pod);
         for (int i = 0; i < pod.getSpec().getContainers().size(); i++) {
             containers.add(new One(State.WAITING, "ContainerCreating", null, null, 0));
             logs.add(new ContainerLog());
@@ -79,7 +79,7 @@ final class PodLife {
         return pod;
     }
 
-    void seen(Pod newer) {
+    void update(Pod newer) {
         boolean gated = !newer.getSpec().getReadinessGates().isEmpty() && ip != null;
         Long deadline = pod.getSpec().getActiveDeadlineSeconds();
         pod = newer;
@@ -87,14 +87,14 @@ final class PodLife {
             endAtDeadline();
         }
         if (gated) {
-            later(FIRST_LOOK, this::report);
+            later(SYNC_DELAY, this::report);
         }
     }
 
     /** Starts the pod, for the first time or after its node came back. */
     void begin() {
-        plan++;
-        later(FIRST_LOOK, () -> {
+        generation++;
+        later(SYNC_DELAY, () -> {
             startedAt = startedAt == null ? host.now() : startedAt;
             report();
             endAtDeadline();
@@ -105,14 +105,14 @@ final class PodLife {
     /** The deadline is measured from the pod's startTime. */
     private void endAtDeadline() {
         Long deadline = pod.getSpec().getActiveDeadlineSeconds();
-        if (deadline == null || startedAt == null || PodQueries.isOver(pod)) {
+        if (deadline == null || startedAt == null || PodQueries.isTerminated(pod)) {
             return;
         }
         Duration left =
                 Duration.between(host.time().now(), ApiTimes.parse(startedAt).plusSeconds(deadline));
         later(left.isNegative() ? Duration.ZERO : left, () -> {
-            if (deadline.equals(pod.getSpec().getActiveDeadlineSeconds()) && !PodQueries.isOver(pod)) {
-                plan++;
+            if (deadline.equals(pod.getSpec().getActiveDeadlineSeconds()) && !PodQueries.isTerminated(pod)) {
+                generation++;
                 later(PodTimes.untilGone(pod, termination()), this::expire);
             }
         });
@@ -140,7 +140,7 @@ final class PodLife {
         if (!broken && mounted) {
             initialise(0);
         } else if (!broken) {
-            later(PodTimes.mountAgain(attempt), () -> mount(attempt + 1));
+            later(PodTimes.mountRetryDelay(attempt), () -> mount(attempt + 1));
         }
     }
 
@@ -159,7 +159,7 @@ final class PodLife {
 
     /** Called when the node goes down. Stops all activity without reporting a status. */
     void freeze() {
-        plan++;
+        generation++;
         for (int i = 0; i < containers.size(); i++) {
             One before = containers.get(i);
             boolean ran = before.state() != State.WAITING;
@@ -169,12 +169,12 @@ final class PodLife {
     }
 
     /** Sends SIGTERM and removes the pod once it has exited. */
-    void end() {
+    void terminate() {
         if (ending) {
             return;
         }
         ending = true;
-        plan++;
+        generation++;
         later(PodTimes.untilGone(pod, termination()), this::remove);
     }
 
@@ -191,9 +191,9 @@ final class PodLife {
     }
 
     /** Reschedules the termination, which was cancelled when the node went down. */
-    void endAgain() {
+    void resumeTermination() {
         ending = false;
-        end();
+        terminate();
     }
 
     private void remove() {
@@ -218,9 +218,9 @@ final class PodLife {
     private void pull(int i, Duration initialising) {
         Container container = container(i);
         ImageBehaviour behaviour = behaviour(i);
-        Optional<String> refusal = host.refusal(pod, container, behaviour);
-        if (refusal.isPresent()) {
-            refused(i, container.getImage(), refusal.get());
+        Optional<String> pullError = host.pullError(pod, container, behaviour);
+        if (pullError.isPresent()) {
+            failPull(i, container.getImage(), pullError.get());
             return;
         }
         Duration pulled = host.pulled(PodQueries.node(pod), container, behaviour);
@@ -228,14 +228,14 @@ final class PodLife {
     }
 
     /** Reports a pull failure in the kubelet's wording, in which the back-off message repeats the last error. */
-    private void refused(int i, String image, String why) {
-        String what = "Failed to pull image \"" + image + "\": " + why;
-        String backOff = "Back-off pulling image \"" + image + "\": ErrImagePull: " + what;
-        later(PULL_FAILS, () -> waits(i, "ErrImagePull", what));
-        later(PULL_FAILS.plusSeconds(15), () -> waits(i, "ImagePullBackOff", backOff));
+    private void failPull(int i, String image, String reason) {
+        String message = "Failed to pull image \"" + image + "\": " + reason;
+        String backOff = "Back-off pulling image \"" + image + "\": ErrImagePull: " + message;
+        later(PULL_FAILURE_DELAY, () -> setWaiting(i, "ErrImagePull", message));
+        later(PULL_FAILURE_DELAY.plusSeconds(15), () -> setWaiting(i, "ImagePullBackOff", backOff));
     }
 
-    private void waits(int i, String reason, String message) {
+    private void setWaiting(int i, String reason, String message) {
         containers.set(
                 i,
                 new One(State.WAITING, reason, message, null, containers.get(i).restarts()));
@@ -245,8 +245,8 @@ final class PodLife {
     private void start(int i) {
         Optional<String> unmet = host.unmet(pod, PodNeeds.of(container(i)));
         if (unmet.isPresent()) {
-            waits(i, "CreateContainerConfigError", unmet.get());
-            later(CONFIGURE_AGAIN, () -> start(i));
+            setWaiting(i, "CreateContainerConfigError", unmet.get());
+            later(CONFIG_RETRY_INTERVAL, () -> start(i));
             return;
         }
         ip = ip == null ? host.address() : ip;
@@ -264,7 +264,7 @@ final class PodLife {
             return;
         }
         if (behaviour.complains()) {
-            complain(i, before.restarts(), ERROR_INTERVAL);
+            logErrors(i, before.restarts(), ERROR_INTERVAL);
         }
         Optional<Duration> crash = behaviour.crashAfter();
         Duration ready = PodTimes.untilReady(container(i), behaviour.startUp());
@@ -281,12 +281,12 @@ final class PodLife {
      *
      * @param served the requests since the last error, in seconds at the usual load
      */
-    private void complain(int i, int restarts, double served) {
+    private void logErrors(int i, int restarts, double served) {
         if (containers.get(i).restarts() == restarts) {
             if (served >= ERROR_INTERVAL) {
                 logs.get(i).write(host.time().now(), "ERROR a request failed");
             }
-            later(Duration.ofSeconds(1), () -> complain(i, restarts, served % ERROR_INTERVAL + host.load(pod)));
+            later(Duration.ofSeconds(1), () -> logErrors(i, restarts, served % ERROR_INTERVAL + host.load(pod)));
         }
     }
 
@@ -294,10 +294,10 @@ final class PodLife {
         int lines = work.log().size();
         for (int k = 0; k < lines; k++) {
             String line = work.log().get(k);
-            Duration at = work.takes().multipliedBy(k + 1L).dividedBy(lines + 1L);
+            Duration at = work.duration().multipliedBy(k + 1L).dividedBy(lines + 1L);
             later(at, () -> logs.get(i).write(host.time().now(), line));
         }
-        later(work.takes(), () -> {
+        later(work.duration(), () -> {
             int restarts = containers.get(i).restarts();
             containers.set(
                     i, new One(State.ENDED, work.reason(), work.message(), host.now(), restarts, work.exitCode()));
@@ -315,9 +315,9 @@ final class PodLife {
     private void crash(int i, Duration ran) {
         One before = containers.get(i);
         int crashes = before.restarts() + 1;
-        Duration wait = ran.toSeconds() >= CRASHES_FORGOTTEN_SECONDS ? Duration.ZERO : PodTimes.backOff(crashes);
-        String what = "back-off " + wait.toSeconds() + "s restarting failed container";
-        containers.set(i, new One(State.CRASHED, "CrashLoopBackOff", what, host.now(), before.restarts()));
+        Duration wait = ran.toSeconds() >= BACKOFF_RESET_SECONDS ? Duration.ZERO : PodTimes.backOff(crashes);
+        String message = "back-off " + wait.toSeconds() + "s restarting failed container";
+        containers.set(i, new One(State.CRASHED, "CrashLoopBackOff", message, host.now(), before.restarts()));
         report();
         later(wait.plus(host.jitter()), () -> {
             One down = containers.get(i);
@@ -352,9 +352,9 @@ final class PodLife {
     }
 
     private void later(Duration delay, Runnable step) {
-        int mine = plan;
+        int scheduledGeneration = generation;
         host.time().after(delay, () -> {
-            if (mine == plan) {
+            if (scheduledGeneration == generation) {
                 step.run();
             }
         });

@@ -30,7 +30,7 @@ import java.util.random.RandomGenerator;
  */
 public final class PodScheduler {
     static final String WHO = "kube-scheduler";
-    private static final Duration PACE = Duration.ofMillis(5);
+    private static final Duration SCHEDULING_DELAY = Duration.ofMillis(5);
 
     private final SimulatedApi api;
     private final Scheduler time;
@@ -44,7 +44,7 @@ public final class PodScheduler {
         this.api = api;
         this.time = time;
         this.random = random;
-        this.queue = new WorkQueue(time, () -> PACE, this::place);
+        this.queue = new WorkQueue(time, () -> SCHEDULING_DELAY, this::place);
         api.informer(Kind.NODE).onChange(this::nodeChanged);
         api.informer(Kind.POD).onChange(this::podChanged);
         api.informer(Kind.PVC).onChange((before, after) -> retry());
@@ -54,7 +54,7 @@ public final class PodScheduler {
 
     private void nodeChanged(Node before, Node after) {
         Node either = after == null ? before : after;
-        state(either.getMetadata().getName()).is(after);
+        state(either.getMetadata().getName()).setNode(after);
         if (after != null && (before == null || differs(before, after))) {
             retry();
         }
@@ -75,7 +75,7 @@ public final class PodScheduler {
     private void podChanged(Pod before, Pod after) {
         Pod pod = after == null ? before : after;
         String key = ControllerCache.key(pod);
-        boolean leaves = after == null || PodQueries.isOver(after);
+        boolean leaves = after == null || PodQueries.isTerminated(after);
         if (!PodQueries.node(pod).isEmpty()) {
             pending.remove(key);
             unschedulable.remove(key);
@@ -101,9 +101,9 @@ public final class PodScheduler {
     }
 
     private void retry() {
-        List<String> again = new ArrayList<>(unschedulable);
+        List<String> toRetry = new ArrayList<>(unschedulable);
         unschedulable.clear();
-        again.forEach(queue::add);
+        toRetry.forEach(queue::add);
     }
 
     private void place(String key) {
@@ -122,7 +122,7 @@ public final class PodScheduler {
                 bind(key, pod, on.node());
             } else if (result instanceof Placement.Result.Nowhere nowhere) {
                 unschedulable.add(key);
-                say(pod, "False", "Unschedulable", nowhere.message());
+                setScheduledCondition(pod, "False", "Unschedulable", nowhere.message());
             }
         } catch (KubeException e) {
             if (e.reason() != KubeException.Reason.NOT_FOUND) {
@@ -161,7 +161,7 @@ public final class PodScheduler {
         pending.remove(key);
         state(node).add(bound);
         if (PodQueries.condition(bound, "PodScheduled") != null) {
-            say(bound, "True", null, null);
+            setScheduledCondition(bound, "True", null, null);
         }
     }
 
@@ -171,7 +171,7 @@ public final class PodScheduler {
         return live.getMetadata().getUid().equals(pod.getMetadata().getUid()) ? live : null;
     }
 
-    private void say(Pod pod, String status, String reason, String message) {
+    private void setScheduledCondition(Pod pod, String status, String reason, String message) {
         Pod live = live(pod);
         if (live == null) {
             return;

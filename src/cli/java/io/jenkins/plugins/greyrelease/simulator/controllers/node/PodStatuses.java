@@ -74,7 +74,7 @@ final class PodStatuses {
         boolean containersReady = facts.containers.stream().allMatch(each -> each.state == State.READY);
         boolean initialized = facts.inits.stream().allMatch(One::isPast);
         List<PodCondition> conditions = new ArrayList<>(ReadinessGates.conditions(pod, containersReady, now));
-        String open = ReadinessGates.open(pod, conditions);
+        String open = ReadinessGates.unmetGates(pod, conditions);
         PodCondition scheduled = PodQueries.condition(pod, "PodScheduled");
         conditions.add(
                 scheduled != null && "True".equals(scheduled.getStatus())
@@ -117,15 +117,15 @@ final class PodStatuses {
         return facts.containers.stream().anyMatch(each -> each.state != State.WAITING) ? "Running" : "Pending";
     }
 
-    private static PodCondition condition(Pod pod, String type, boolean holds, String now) {
+    private static PodCondition condition(Pod pod, String type, boolean isTrue, String now) {
         PodCondition before = PodQueries.condition(pod, type);
-        String status = holds ? "True" : "False";
+        String status = isTrue ? "True" : "False";
         boolean same = before != null && status.equals(before.getStatus());
         PodConditionBuilder condition = new PodConditionBuilder()
                 .withType(type)
                 .withStatus(status)
                 .withLastTransitionTime(same ? before.getLastTransitionTime() : now);
-        if (!holds) {
+        if (!isTrue) {
             boolean init = type.equals("Initialized");
             condition
                     .withReason(init ? "ContainersNotInitialized" : "ContainersNotReady")
@@ -134,16 +134,16 @@ final class PodStatuses {
         return condition.build();
     }
 
-    private static ContainerStatus status(Container container, One one, String now) {
-        boolean runs = one.state == State.RUNNING || one.state == State.READY;
+    private static ContainerStatus status(Container container, One containerState, String now) {
+        boolean runs = containerState.state == State.RUNNING || containerState.state == State.READY;
         ContainerStatusBuilder status = new ContainerStatusBuilder()
                 .withName(container.getName())
                 .withImage(container.getImage())
-                .withReady(one.state == State.READY)
+                .withReady(containerState.state == State.READY)
                 .withStarted(runs)
-                .withRestartCount(one.restarts)
-                .withState(state(one));
-        if (one.state == State.CRASHED) {
+                .withRestartCount(containerState.restarts)
+                .withState(state(containerState));
+        if (containerState.state == State.CRASHED) {
             status.withNewLastState()
                     .withNewTerminated()
                     .withExitCode(1)
@@ -155,28 +155,28 @@ final class PodStatuses {
         return status.build();
     }
 
-    private static ContainerState state(One one) {
-        return switch (one.state) {
+    private static ContainerState state(One containerState) {
+        return switch (containerState.state) {
             case RUNNING, READY ->
                 new ContainerStateBuilder()
                         .withNewRunning()
-                        .withStartedAt(one.since)
+                        .withStartedAt(containerState.since)
                         .endRunning()
                         .build();
             case ENDED ->
                 new ContainerStateBuilder()
                         .withNewTerminated()
-                        .withExitCode(one.exitCode)
-                        .withReason(one.reason)
-                        .withMessage(one.message.isEmpty() ? null : one.message)
-                        .withFinishedAt(one.since)
+                        .withExitCode(containerState.exitCode)
+                        .withReason(containerState.reason)
+                        .withMessage(containerState.message.isEmpty() ? null : containerState.message)
+                        .withFinishedAt(containerState.since)
                         .endTerminated()
                         .build();
             case WAITING, CRASHED ->
                 new ContainerStateBuilder()
                         .withNewWaiting()
-                        .withReason(one.reason)
-                        .withMessage(one.message)
+                        .withReason(containerState.reason)
+                        .withMessage(containerState.message)
                         .endWaiting()
                         .build();
         };

@@ -14,10 +14,10 @@ import java.util.regex.Pattern;
 /** Calculates the timing of a pod's lifecycle from its probe settings. The simulated kubelet runs no actual probes. */
 final class PodTimes {
     private static final Duration FIRST_BACK_OFF = Duration.ofSeconds(10);
-    private static final Duration LAST_BACK_OFF = Duration.ofMinutes(5);
+    private static final Duration MAX_BACK_OFF = Duration.ofMinutes(5);
 
-    private static final Duration FIRST_MOUNT = Duration.ofMillis(500);
-    private static final Duration LAST_MOUNT = Duration.ofSeconds(122);
+    private static final Duration FIRST_MOUNT_DELAY = Duration.ofMillis(500);
+    private static final Duration MAX_MOUNT_DELAY = Duration.ofSeconds(122);
 
     private static final Pattern SLEEP = Pattern.compile("\\bsleep ([0-9]{1,5})\\b");
 
@@ -30,18 +30,18 @@ final class PodTimes {
      * at 5 and 15 s, so the container is ready after 15 s.
      */
     static Duration untilReady(Container container, Duration up) {
-        Duration started = answered(container.getStartupProbe(), up, Duration.ZERO);
-        return answered(container.getReadinessProbe(), up, started);
+        Duration started = untilProbePasses(container.getStartupProbe(), up, Duration.ZERO);
+        return untilProbePasses(container.getReadinessProbe(), up, started);
     }
 
-    private static Duration answered(Probe probe, Duration up, Duration begins) {
+    private static Duration untilProbePasses(Probe probe, Duration up, Duration notBefore) {
         if (probe == null) {
-            return begins;
+            return notBefore;
         }
         long period = Math.max(1, Objects.requireNonNullElse(probe.getPeriodSeconds(), 10)) * 1000L;
         // Probe times are measured from the container's start. Those before the startup probe succeeds are skipped.
         long at = Objects.requireNonNullElse(probe.getInitialDelaySeconds(), 0) * 1000L;
-        long earliest = Math.max(up.toMillis(), begins.toMillis());
+        long earliest = Math.max(up.toMillis(), notBefore.toMillis());
         if (earliest > at) {
             at += (earliest - at + period - 1) / period * period;
         }
@@ -58,13 +58,13 @@ final class PodTimes {
             return Duration.ZERO;
         }
         Duration wait = FIRST_BACK_OFF.multipliedBy(1L << Math.min(crashes - 2, 10));
-        return wait.compareTo(LAST_BACK_OFF) > 0 ? LAST_BACK_OFF : wait;
+        return wait.compareTo(MAX_BACK_OFF) > 0 ? MAX_BACK_OFF : wait;
     }
 
     /** The delay before a failed mount is retried: 0.5 s, doubling up to 2 min 2 s. */
-    static Duration mountAgain(int attempt) {
-        Duration wait = FIRST_MOUNT.multipliedBy(1L << Math.min(attempt - 1, 10));
-        return wait.compareTo(LAST_MOUNT) > 0 ? LAST_MOUNT : wait;
+    static Duration mountRetryDelay(int attempt) {
+        Duration wait = FIRST_MOUNT_DELAY.multipliedBy(1L << Math.min(attempt - 1, 10));
+        return wait.compareTo(MAX_MOUNT_DELAY) > 0 ? MAX_MOUNT_DELAY : wait;
     }
 
     /**
@@ -77,9 +77,9 @@ final class PodTimes {
             Lifecycle lifecycle = each.getLifecycle();
             sleep = Math.max(sleep, lifecycle == null ? 0 : sleep(lifecycle.getPreStop()));
         }
-        Duration wanted = Duration.ofSeconds(sleep).plus(termination);
-        Duration most = Duration.ofSeconds(grace(pod));
-        return wanted.compareTo(most) > 0 ? most : wanted;
+        Duration needed = Duration.ofSeconds(sleep).plus(termination);
+        Duration gracePeriod = Duration.ofSeconds(grace(pod));
+        return needed.compareTo(gracePeriod) > 0 ? gracePeriod : needed;
     }
 
     /** The seconds of a preStop sleep action or sleep command. Other commands take no time. */

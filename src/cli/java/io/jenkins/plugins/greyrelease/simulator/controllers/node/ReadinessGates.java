@@ -18,12 +18,13 @@ public final class ReadinessGates {
             "target-health.alb.ingress.k8s.aws/",
             "cloud.google.com/load-balancer-neg-ready");
 
-    private static final Set<String> KUBELETS = Set.of("PodScheduled", "Initialized", "ContainersReady", "Ready");
+    private static final Set<String> KUBELET_CONDITIONS =
+            Set.of("PodScheduled", "Initialized", "ContainersReady", "Ready");
 
     private ReadinessGates() {}
 
     /** Whether a load balancer sets the condition. */
-    public static boolean isLoadBalancers(String condition) {
+    public static boolean isSetByLoadBalancer(String condition) {
         return LOAD_BALANCERS.stream().anyMatch(condition::startsWith);
     }
 
@@ -32,11 +33,12 @@ public final class ReadinessGates {
         List<PodCondition> conditions = new ArrayList<>();
         if (pod.getStatus() != null) {
             pod.getStatus().getConditions().stream()
-                    .filter(each -> !KUBELETS.contains(each.getType()) && !isLoadBalancers(each.getType()))
+                    .filter(each ->
+                            !KUBELET_CONDITIONS.contains(each.getType()) && !isSetByLoadBalancer(each.getType()))
                     .forEach(conditions::add);
         }
         pod.getSpec().getReadinessGates().stream()
-                .filter(each -> isLoadBalancers(each.getConditionType()))
+                .filter(each -> isSetByLoadBalancer(each.getConditionType()))
                 .forEach(each -> {
                     PodCondition before = PodQueries.condition(pod, each.getConditionType());
                     String status = containersReady ? "True" : "False";
@@ -56,8 +58,8 @@ public final class ReadinessGates {
     /**
      * The kubelet's message about the gates that keep the pod from being ready, or an empty string if there are none.
      */
-    static String open(Pod pod, List<PodCondition> conditions) {
-        List<String> open = new ArrayList<>();
+    static String unmetGates(Pod pod, List<PodCondition> conditions) {
+        List<String> unmet = new ArrayList<>();
         pod.getSpec().getReadinessGates().forEach(gate -> {
             String type = gate.getConditionType();
             String status = conditions.stream()
@@ -66,11 +68,11 @@ public final class ReadinessGates {
                     .findFirst()
                     .orElse("");
             if (status.isEmpty()) {
-                open.add("corresponding condition of pod readiness gate \"" + type + "\" does not exist.");
+                unmet.add("corresponding condition of pod readiness gate \"" + type + "\" does not exist.");
             } else if (!status.equals("True")) {
-                open.add("the status of pod readiness gate \"" + type + "\" is not \"True\", but " + status);
+                unmet.add("the status of pod readiness gate \"" + type + "\" is not \"True\", but " + status);
             }
         });
-        return String.join(", ", open);
+        return String.join(", ", unmet);
     }
 }

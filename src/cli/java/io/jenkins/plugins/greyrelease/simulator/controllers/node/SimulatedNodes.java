@@ -37,8 +37,8 @@ public final class SimulatedNodes {
      */
     public static List<Node> create(SimulatedApi api, int nodes, int racks, String cpu, String memory) {
         List<Node> created = new ArrayList<>();
-        int known = api.list(Kind.NODE, null, null).size();
-        for (int i = known; i < known + nodes; i++) {
+        int existing = api.list(Kind.NODE, null, null).size();
+        for (int i = existing; i < existing + nodes; i++) {
             created.add(add(api, api.cluster() + "-node-" + (i + 1), "rack-" + (i % racks + 1), Map.of(), cpu, memory));
         }
         return created;
@@ -52,11 +52,11 @@ public final class SimulatedNodes {
      */
     public static Node add(
             SimulatedApi api, String name, String rack, Map<String, String> labels, String cpu, String memory) {
-        Map<String, Quantity> room = Map.of("cpu", new Quantity(cpu), "memory", new Quantity(memory), "pods", PODS);
+        Map<String, Quantity> capacity = Map.of("cpu", new Quantity(cpu), "memory", new Quantity(memory), "pods", PODS);
         return api.create(
                 "kubelet",
                 Kind.NODE,
-                NodeStatuses.started(new NodeBuilder()
+                NodeStatuses.rebooted(new NodeBuilder()
                         .withNewMetadata()
                         .withName(name)
                         .addToLabels(HOST, name)
@@ -71,8 +71,8 @@ public final class SimulatedNodes {
                         .withNewSpec()
                         .endSpec()
                         .withNewStatus()
-                        .withCapacity(room)
-                        .withAllocatable(room)
+                        .withCapacity(capacity)
+                        .withAllocatable(capacity)
                         .addNewCondition()
                         .withType("Ready")
                         .withStatus("True")

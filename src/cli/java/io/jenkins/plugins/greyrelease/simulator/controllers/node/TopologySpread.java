@@ -30,22 +30,20 @@ final class TopologySpread {
         /** How many more matching pods the domain would have than the emptiest domain. */
         int skew(String domain) {
             boolean enough = constraint.getMinDomains() == null || counts.size() >= constraint.getMinDomains();
-            int least = enough
+            int min = enough
                     ? counts.values().stream().mapToInt(Integer::intValue).min().orElse(0)
                     : 0;
-            return counts.getOrDefault(domain, 0) + self - least;
+            return counts.getOrDefault(domain, 0) + self - min;
         }
 
         /**
          * The domain's penalty, out of {@link #WEIGHT}. Example: 5 pods, against 4 in the emptiest domain, give 40 of
          * 200.
          */
-        int loss(String domain) {
-            int most =
-                    counts.values().stream().mapToInt(Integer::intValue).max().orElse(0);
-            int least =
-                    counts.values().stream().mapToInt(Integer::intValue).min().orElse(0);
-            return most == 0 ? 0 : WEIGHT * (counts.getOrDefault(domain, 0) - least) / most;
+        int penalty(String domain) {
+            int max = counts.values().stream().mapToInt(Integer::intValue).max().orElse(0);
+            int min = counts.values().stream().mapToInt(Integer::intValue).min().orElse(0);
+            return max == 0 ? 0 : WEIGHT * (counts.getOrDefault(domain, 0) - min) / max;
         }
     }
 
@@ -87,7 +85,8 @@ final class TopologySpread {
     /** A cordoned node counts unless the constraint honours taints, so its domain may be the emptiest. */
     private static boolean counts(Pod pod, NodeState node, TopologySpreadConstraint constraint) {
         return ("Ignore".equals(constraint.getNodeAffinityPolicy()) || NodeRules.selects(pod, node.node()))
-                && (!"Honor".equals(constraint.getNodeTaintsPolicy()) || NodeRules.refusal(pod, node.node()) == null);
+                && (!"Honor".equals(constraint.getNodeTaintsPolicy())
+                        || NodeRules.rejectionReason(pod, node.node()) == null);
     }
 
     private static int matching(Pod pod, NodeState node, TopologySpreadConstraint constraint) {
@@ -112,14 +111,14 @@ final class TopologySpread {
     }
 
     /** The scheduler's message for why the pod cannot run on the node, or null if it can. */
-    String refusal(NodeState node) {
+    String rejectionReason(NodeState node) {
         for (Spread each : hard) {
             String domain = node.label(each.constraint().getTopologyKey());
             if (domain == null) {
                 return REFUSED + " (missing required label)";
             }
-            Integer most = each.constraint().getMaxSkew();
-            if (each.skew(domain) > (most == null ? 1 : most)) {
+            Integer max = each.constraint().getMaxSkew();
+            if (each.skew(domain) > (max == null ? 1 : max)) {
                 return REFUSED;
             }
         }
@@ -127,7 +126,7 @@ final class TopologySpread {
     }
 
     /** Whether the pod specifies any spread constraints. */
-    boolean isSaid() {
+    boolean hasConstraints() {
         return !hard.isEmpty() || !soft.isEmpty();
     }
 
@@ -135,11 +134,11 @@ final class TopologySpread {
      * The node's penalty from the ScheduleAnyway constraints. A node without the topology label gets the full penalty.
      */
     int loss(NodeState node) {
-        int loss = 0;
+        int penalty = 0;
         for (Spread each : soft) {
             String domain = node.label(each.constraint().getTopologyKey());
-            loss += domain == null ? WEIGHT : each.loss(domain);
+            penalty += domain == null ? WEIGHT : each.penalty(domain);
         }
-        return loss;
+        return penalty;
     }
 }

@@ -20,32 +20,35 @@ import java.util.Optional;
  * and its old ReplicaSets are restored to its revision history.
  */
 final class AdoptionDecision {
-    private static final Duration GONE = Duration.ofSeconds(2);
+    private static final Duration CANARY_DELETION_WAIT = Duration.ofSeconds(2);
 
     private AdoptionDecision() {}
 
     /** The next action once the canary is deleted or being deleted. */
     static RolloutAction next(DeploymentView view) {
-        Optional<ReplicaSet> handed = HandOverDecision.handed(view);
+        Optional<ReplicaSet> handed = HandOverDecision.canaryReplicaSet(view);
         if (handed.isEmpty()) {
-            return lost(view);
+            return recoverLostCanary(view);
         }
         ReplicaSet set = handed.get();
         if (!Workloads.owns(view.stable(), set)) {
             return adopt(view, set);
         }
-        return complete(view).or(() -> unpark(view)).or(() -> doubles(view)).orElseGet(() -> wake(view));
+        return complete(view)
+                .or(() -> unpark(view))
+                .or(() -> deleteDuplicate(view))
+                .orElseGet(() -> resumeStable(view));
     }
 
     /**
      * Handles a canary that another client deleted together with its pods. The stable Deployment must create pods
      * immediately, from whichever template it has.
      */
-    private static RolloutAction lost(DeploymentView view) {
-        if (view.canary().isPresent() && view.desired() > 0 && view.fresh().active() > 0) {
+    private static RolloutAction recoverLostCanary(DeploymentView view) {
+        if (view.canary().isPresent() && view.desired() > 0 && view.newPods().active() > 0) {
             return new Wait("canary " + view.terms().canaryName() + " to be gone", Duration.ZERO);
         }
-        boolean isNew = view.dressed();
+        boolean isNew = view.hasNewTemplate();
         DeploymentEdit edit = DeploymentEdit.of(view.stable()).paused(false).replicas(view.desired());
         if (isNew) {
             edit.label(ReleaseLabels.STEP, FinishStep.ROLL.label());
@@ -61,14 +64,14 @@ final class AdoptionDecision {
      * sets the owner directly.
      */
     private static RolloutAction adopt(DeploymentView view, ReplicaSet set) {
-        Duration left = RollbackDecision.COLLECTION.minus(view.idle());
-        boolean refused = view.seen().refused().contains(Workloads.named(set));
-        if (!left.isNegative() && !left.isZero() || refused && !canRoll(view)) {
+        Duration remaining = RollbackDecision.GC_TIMEOUT.minus(view.idle());
+        boolean refused = view.snapshot().rejected().contains(Workloads.named(set));
+        if (!remaining.isNegative() && !remaining.isZero() || refused && !canRoll(view)) {
             return new Wait(
                     "deployment/" + view.terms().app() + " to adopt " + Workloads.named(set),
-                    left.isNegative() ? Duration.ZERO : left);
+                    remaining.isNegative() ? Duration.ZERO : remaining);
         }
-        return refused ? roll(view) : ReplicaSetWrites.give(set, view.stable());
+        return refused ? roll(view) : ReplicaSetWrites.transfer(set, view.stable());
     }
 
     private static boolean canRoll(DeploymentView view) {
@@ -79,7 +82,7 @@ final class AdoptionDecision {
         return DeploymentEdit.of(view.stable())
                 .label(ReleaseLabels.STEP, FinishStep.ROLL.label())
                 .paused(false)
-                .says(ReleaseEvent.Kind.HANDOVER)
+                .eventKind(ReleaseEvent.Kind.HANDOVER)
                 .writeLive("let " + view.terms().app()
                         + " make its own pods: the canary's ReplicaSet can neither be adopted nor given");
     }
@@ -91,10 +94,10 @@ final class AdoptionDecision {
                 .orElse(0);
         // If another client changed the template, no pod counts as updated, and the Deployment's own rollout takes
         // over.
-        boolean others =
+        boolean templateChanged =
                 !TemplateHash.same(stable.getSpec().getTemplate(), view.terms().template());
-        boolean whole = others || updated == view.stableSpec();
-        return Deployments.observed(stable) && whole
+        boolean isComplete = templateChanged || updated == view.stableSpec();
+        return Deployments.observed(stable) && isComplete
                 ? Optional.empty()
                 : Optional.of(new Wait(
                         Message.of(
@@ -111,7 +114,7 @@ final class AdoptionDecision {
      * adopt them.
      */
     static Optional<RolloutAction> unpark(DeploymentView view) {
-        return RolloutAction.Together.of(view.old().sets().stream()
+        return RolloutAction.Together.of(view.oldPods().sets().stream()
                 .filter(Workloads::isParked)
                 .map(ReplicaSetWrites::unpark)
                 .toList());
@@ -121,8 +124,8 @@ final class AdoptionDecision {
      * Deletes an empty duplicate ReplicaSet, which the stable Deployment creates if a user resumes it during the
      * hand-over.
      */
-    private static Optional<RolloutAction> doubles(DeploymentView view) {
-        return view.old().sets().stream()
+    private static Optional<RolloutAction> deleteDuplicate(DeploymentView view) {
+        return view.oldPods().sets().stream()
                 .filter(set -> Workloads.replicas(set) == 0 && VersionPods.emptied(set))
                 .filter(set -> set.getMetadata().getDeletionTimestamp() == null)
                 .filter(set -> TemplateHash.same(
@@ -135,12 +138,12 @@ final class AdoptionDecision {
      * Resumes the stable Deployment. If nothing else is left to do, the same write ends the release in this cluster.
      * First waits briefly for the deletion of the canary, which no longer owns anything.
      */
-    static RolloutAction wake(DeploymentView view) {
-        Duration left = GONE.minus(view.idle());
-        if (view.canary().isPresent() && !left.isNegative() && !left.isZero()) {
-            return new Wait("canary " + view.terms().canaryName() + " to be gone", left);
+    static RolloutAction resumeStable(DeploymentView view) {
+        Duration remaining = CANARY_DELETION_WAIT.minus(view.idle());
+        if (view.canary().isPresent() && !remaining.isNegative() && !remaining.isZero()) {
+            return new Wait("canary " + view.terms().canaryName() + " to be gone", remaining);
         }
-        DeploymentEdit edit = DeploymentEdit.of(view.stable()).paused(false).says(ReleaseEvent.Kind.HANDOVER);
+        DeploymentEdit edit = DeploymentEdit.of(view.stable()).paused(false).eventKind(ReleaseEvent.Kind.HANDOVER);
         return CleanupDecision.before(view).isPresent()
                 ? edit.label(ReleaseLabels.STEP, FinishStep.DONE.label())
                         .writeLive("un-pause " + view.terms().app() + ": it has the canary's ReplicaSet")

@@ -25,17 +25,17 @@ final class BatchDecision {
 
     /** The next action towards a batch. */
     static RolloutAction next(DeploymentView view, RolloutGoal.Grow goal) {
-        if (!view.canaryLives()) {
-            return begin(view, goal.first());
+        if (!view.hasLiveCanary()) {
+            return createCanary(view, goal.first());
         }
         Optional<RolloutAction> step = CheckProgressDecision.store(view, goal.check())
-                .or(() -> frozen(view, false))
+                .or(() -> freezeAutoscaler(view, false))
                 .or(() -> towards(view, goal.canary(), goal.batch()));
         if (step.isPresent()) {
             return step.get();
         }
-        int serving = view.fresh().available();
-        Message what = serving == 1
+        int serving = view.newPods().available();
+        Message message = serving == 1
                 ? Message.of(
                         "status.pod-serves",
                         "batch {0}: {1} pod of canary {2} serves",
@@ -50,21 +50,21 @@ final class BatchDecision {
                         view.terms().canaryName());
         return Workloads.number(view.stable(), ReleaseLabels.REACHED, 0) < goal.batch()
                 ? reached(DeploymentEdit.of(view.stable()), view, goal.batch())
-                        .write("note on " + view.terms().app() + " " + what)
-                : new Reached(End.BATCH, what);
+                        .write("note on " + view.terms().app() + " " + message)
+                : new Reached(End.BATCH, message);
     }
 
     private static DeploymentEdit reached(DeploymentEdit edit, DeploymentView view, int batch) {
         return edit.label(ReleaseLabels.REACHED, batch)
-                .label(ReleaseLabels.SETTLED, view.fresh().active())
-                .label(ReleaseLabels.RESTARTS, view.fresh().restarts());
+                .label(ReleaseLabels.SETTLED, view.newPods().active())
+                .label(ReleaseLabels.RESTARTS, view.newPods().restarts());
     }
 
     /**
      * Freezes the autoscaler for the whole release if the stable Deployment is scaled down before the end. Otherwise
      * the autoscaler would scale it up again.
      */
-    private static Optional<RolloutAction> frozen(DeploymentView view, boolean settle) {
+    private static Optional<RolloutAction> freezeAutoscaler(DeploymentView view, boolean settle) {
         return view.terms().surge() ? Optional.empty() : AutoscalerDecision.freeze(view, settle);
     }
 
@@ -73,26 +73,26 @@ final class BatchDecision {
      * no resourceVersion, so a late request from a dead process can still succeed after the release has been rolled
      * back.
      */
-    static RolloutAction begin(DeploymentView view, boolean first) {
+    static RolloutAction createCanary(DeploymentView view, boolean first) {
         if (view.canary().isPresent()) {
-            return CapacityDecision.whole(view)
+            return CapacityDecision.restoreFully(view)
                     .orElse(new Wait(
                             "canary " + view.terms().canaryName() + ", which somebody deleted, to be gone",
                             Duration.ZERO));
         }
-        boolean wasThere = !first
+        boolean existedBefore = !first
                 || view.step() != FinishStep.NONE
                 || !view.stableIsDesired() && view.stableSpec() < view.desired()
-                || !view.fresh().sets().isEmpty();
-        if (!wasThere) {
-            return frozen(view, true)
+                || !view.newPods().sets().isEmpty();
+        if (!existedBefore) {
+            return freezeAutoscaler(view, true)
                     .orElseGet(() -> new RolloutAction.Create<>(
                             Kind.DEPLOYMENT,
                             CanaryDeployment.build(view),
                             "create canary " + view.terms().canaryName() + " with no pods yet",
                             false));
         }
-        return CapacityDecision.whole(view)
+        return CapacityDecision.restoreFully(view)
                 .orElse(new Stop(
                         "canary-gone",
                         "canary " + view.terms().canaryName() + " was deleted in the middle of the release; stable "
@@ -112,31 +112,31 @@ final class BatchDecision {
             return capacity;
         }
         int target = Math.max(wanted, view.canarySpec());
-        int rest = view.stableIsDesired() || view.terms().surge()
+        int stableTarget = view.stableIsDesired() || view.terms().surge()
                 ? view.stableSpec()
                 : Math.max(0, view.desired() - target);
-        return raiseStable(view, rest)
-                .or(() -> unseen(view))
+        return raiseStable(view, stableTarget)
+                .or(() -> awaitObserved(view))
                 .or(() -> growCanary(view, target, batch))
-                .or(() -> shrinkStable(view, target, rest, batch))
-                .or(() -> await(view, target, rest));
+                .or(() -> shrinkStable(view, target, stableTarget, batch))
+                .or(() -> await(view, target, stableTarget));
     }
 
-    private static Optional<RolloutAction> raiseStable(DeploymentView view, int rest) {
-        if (view.stableSpec() >= rest) {
+    private static Optional<RolloutAction> raiseStable(DeploymentView view, int stableTarget) {
+        if (view.stableSpec() >= stableTarget) {
             return Optional.empty();
         }
         return Optional.of(DeploymentEdit.of(view.stable())
-                .replicas(rest)
-                .write("scale stable " + view.terms().app() + " from " + view.stableSpec() + " to " + rest + " of "
-                        + view.desired() + " wanted"));
+                .replicas(stableTarget)
+                .write("scale stable " + view.terms().app() + " from " + view.stableSpec() + " to " + stableTarget
+                        + " of " + view.desired() + " wanted"));
     }
 
     /**
      * Waits until the deployment controller has observed a new canary. The controller updates the canary immediately,
      * so an earlier write by the release would conflict.
      */
-    private static Optional<RolloutAction> unseen(DeploymentView view) {
+    private static Optional<RolloutAction> awaitObserved(DeploymentView view) {
         boolean seen = view.canarySpec() > 0
                 || view.canary().filter(canary -> !Deployments.observed(canary)).isEmpty();
         return seen
@@ -152,7 +152,7 @@ final class BatchDecision {
         Deployment canary = view.canary().orElseThrow();
         int current = view.canarySpec();
         int up = view.terms().surge()
-                ? ScaleSteps.extra(current, target, view.fresh().available(), view.maxSurge())
+                ? ScaleSteps.extra(current, target, view.newPods().available(), view.maxSurge())
                 : ScaleSteps.up(current, target, view.stableSpec(), view.ceiling());
         if (view.terms().surge() && up > 0) {
             int room = AutoscalerDecision.max(view) - view.stableSpec() - current;
@@ -161,15 +161,15 @@ final class BatchDecision {
             }
             up = Math.min(up, room);
         }
-        boolean begins = batch > Workloads.number(canary, ReleaseLabels.BATCH, 0);
+        boolean startsBatch = batch > Workloads.number(canary, ReleaseLabels.BATCH, 0);
         boolean allows = target != Workloads.number(canary, ReleaseLabels.ALLOWED, 0);
-        if (up == 0 && !begins && !allows) {
+        if (up == 0 && !startsBatch && !allows) {
             return Optional.empty();
         }
         DeploymentEdit edit = DeploymentEdit.of(canary)
                 .label(ReleaseLabels.ALLOWED, target)
                 .label(ReleaseLabels.DESIRED, view.desired());
-        if (begins) {
+        if (startsBatch) {
             edit.label(ReleaseLabels.BATCH, batch);
         }
         String where = batch == 0 ? "" : " (batch " + batch + ")";
@@ -196,41 +196,41 @@ final class BatchDecision {
      * Scales the stable Deployment down, using one write for all canary pods that start serving at about the same time.
      * The last write of a batch also sets the labels that mark the batch as reached.
      */
-    private static Optional<RolloutAction> shrinkStable(DeploymentView view, int target, int rest, int batch) {
+    private static Optional<RolloutAction> shrinkStable(DeploymentView view, int target, int stableTarget, int batch) {
         int current = view.stableSpec();
-        int down = ScaleSteps.down(current, rest, view.freshCertain(), view.keeps());
+        int down = ScaleSteps.down(current, stableTarget, view.newCertain(), view.podsToKeep());
         if (down == 0) {
             return Optional.empty();
         }
-        int serving = view.fresh().available();
+        int serving = view.newPods().available();
         if (serving < view.canarySpec() && view.untilGathered().compareTo(Duration.ZERO) > 0) {
             return Optional.of(new Wait(toServe(view, serving, target), view.untilGathered()));
         }
         DeploymentEdit edit = DeploymentEdit.of(view.stable()).replicas(current - down);
-        boolean last = batch > 0 && current - down == rest && serving >= target && view.canarySpec() >= target;
+        boolean last = batch > 0 && current - down == stableTarget && serving >= target && view.canarySpec() >= target;
         return Optional.of((last ? reached(edit, view, batch) : edit)
                 .writeLive("scale stable " + view.terms().app() + " from " + current + " to " + (current - down) + ": "
                         + serving + " canary pods serve"));
     }
 
-    private static Optional<RolloutAction> await(DeploymentView view, int target, int rest) {
-        int serving = view.fresh().available();
+    private static Optional<RolloutAction> await(DeploymentView view, int target, int stableTarget) {
+        int serving = view.newPods().available();
         boolean grown = view.canarySpec() >= target && serving >= target;
-        boolean shrunk =
-                view.terms().surge() || view.stableSpec() <= rest && view.old().active() <= view.stableSpec();
+        boolean shrunk = view.terms().surge()
+                || view.stableSpec() <= stableTarget && view.oldPods().active() <= view.stableSpec();
         if (grown && shrunk) {
             return Optional.empty();
         }
-        Message what = grown
-                ? Message.plain("stable " + view.terms().app() + " to shrink to " + rest + " ("
-                        + view.old().active() + " pods there)" + DrainReservation.words(view))
+        Message message = grown
+                ? Message.plain("stable " + view.terms().app() + " to shrink to " + stableTarget + " ("
+                        + view.oldPods().active() + " pods there)" + DrainReservation.describe(view))
                 : toServe(view, serving, target);
         return CanaryHealth.late(
                         view,
                         grown
                                 ? "stable"
                                 : Message.of("status.pods-late", "{0} of {1} pods serve, which", serving, target))
-                .or(() -> Optional.of(new Wait(what, view.untilDeadline())));
+                .or(() -> Optional.of(new Wait(message, view.untilDeadline())));
     }
 
     private static Message toServe(DeploymentView view, int serving, int target) {

@@ -34,7 +34,7 @@ public final class CanaryDeployment {
 
     /** Builds the initial canary, with zero replicas. */
     static Deployment build(DeploymentView view) {
-        return build(view.stable(), view.old().sets(), view.terms(), view.desired());
+        return build(view.stable(), view.oldPods().sets(), view.terms(), view.desired());
     }
 
     /**

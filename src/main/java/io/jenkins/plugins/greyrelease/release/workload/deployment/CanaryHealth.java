@@ -20,7 +20,7 @@ final class CanaryHealth {
      * The number of restarts at which a crash loop counts as a failure. A starting pod may need a few restarts, for
      * example because a dependency is late.
      */
-    private static final int PATIENCE = 3;
+    private static final int CRASH_LOOP_RESTARTS = 3;
 
     private static final Comparator<Pod> BY_AGE = Comparator.comparing(PodState::created)
             .thenComparing(pod -> pod.getMetadata().getName());
@@ -32,12 +32,12 @@ final class CanaryHealth {
      * was reached, a pod that restarted or became unready.
      */
     static Optional<RolloutAction> failing(DeploymentView view) {
-        Optional<String> hopeless = view.fresh().pods().stream()
+        Optional<String> fatal = view.newPods().pods().stream()
                 .filter(pod -> PodTrouble.waits(pod, "InvalidImageName") || crashLoop(pod))
                 .findFirst()
                 .map(pod -> named(pod) + ": " + PodTrouble.of(pod).orElse("crashes"));
-        if (hopeless.isPresent()) {
-            return failed(view, hopeless.get());
+        if (fatal.isPresent()) {
+            return failed(view, fatal.get());
         }
         return view.canary().flatMap(canary -> sinceReached(view));
     }
@@ -67,53 +67,53 @@ final class CanaryHealth {
     }
 
     private static List<Pod> settled(DeploymentView view) {
-        return view.fresh().pods().stream()
+        return view.newPods().pods().stream()
                 .sorted(BY_AGE)
                 .limit(Workloads.number(view.stable(), ReleaseLabels.SETTLED, 0))
                 .toList();
     }
 
     private static String because(Pod pod) {
-        return PodTrouble.of(pod).map(trouble -> " (" + trouble + ")").orElse("");
+        return PodTrouble.of(pod).map(problem -> " (" + problem + ")").orElse("");
     }
 
     /** Returns a failure if the progress deadline has passed, and otherwise empty. */
-    static Optional<RolloutAction> late(DeploymentView view, Object what) {
+    static Optional<RolloutAction> late(DeploymentView view, Object subject) {
         if (view.untilDeadline().compareTo(java.time.Duration.ZERO) > 0) {
             return Optional.empty();
         }
-        String reason = reason(view.fresh())
-                .or(() -> reason(view.old()).map(r -> "stable: " + r))
+        String reason = reason(view.newPods())
+                .or(() -> reason(view.oldPods()).map(r -> "stable: " + r))
                 .orElse("no reason is given by pods or ReplicaSets");
         return failed(
                 view,
                 Message.of(
                         "status.no-progress",
                         "{0} made no progress for {1}: {2}",
-                        what,
+                        subject,
                         Durations.brief(view.terms().progressDeadline()),
                         reason));
     }
 
-    private static Optional<RolloutAction> failed(DeploymentView view, Object why) {
+    private static Optional<RolloutAction> failed(DeploymentView view, Object reason) {
         return Optional.of(new RolloutAction.Failed(Message.of(
-                "status.canary-failed", "canary {0}: {1}", view.terms().canaryName(), why)));
+                "status.canary-failed", "canary {0}: {1}", view.terms().canaryName(), reason)));
     }
 
     /**
      * Explains why not all pods of a version are ready: a ReplicaSet cannot create pods, or else the problem of the
      * first unready pod.
      */
-    static Optional<String> reason(VersionPods side) {
+    static Optional<String> reason(VersionPods version) {
         return Stream.concat(
-                        side.sets().stream().flatMap(rs -> refusal(rs).stream()),
-                        side.pods().stream()
+                        version.sets().stream().flatMap(rs -> replicaFailure(rs).stream()),
+                        version.pods().stream()
                                 .filter(pod -> !PodState.ready(pod))
                                 .flatMap(pod -> PodTrouble.of(pod).map(t -> named(pod) + ": " + t).stream()))
                 .findFirst();
     }
 
-    private static Optional<String> refusal(ReplicaSet set) {
+    private static Optional<String> replicaFailure(ReplicaSet set) {
         if (set.getStatus() == null) {
             return Optional.empty();
         }
@@ -124,7 +124,7 @@ final class CanaryHealth {
     }
 
     private static boolean crashLoop(Pod pod) {
-        return PodTrouble.waits(pod, "CrashLoopBackOff") && PodState.restarts(pod) >= PATIENCE;
+        return PodTrouble.waits(pod, "CrashLoopBackOff") && PodState.restarts(pod) >= CRASH_LOOP_RESTARTS;
     }
 
     private static String named(Pod pod) {

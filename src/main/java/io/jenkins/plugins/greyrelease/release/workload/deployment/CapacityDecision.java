@@ -16,25 +16,25 @@ final class CapacityDecision {
      * = 7.
      */
     static Optional<RolloutAction> restore(DeploymentView view) {
-        int wanted = Math.min(view.desired(), view.floor() - view.fresh().available());
-        return raise(view, wanted, "the canary serves only " + view.fresh().available());
+        int replicas = Math.min(view.desired(), view.floor() - view.newPods().available());
+        return raise(view, replicas, "the canary serves only " + view.newPods().available());
     }
 
     /** Like {@link #restore}, but also ensures that both Deployments together have the desired number of pods. */
-    static Optional<RolloutAction> whole(DeploymentView view) {
+    static Optional<RolloutAction> restoreFully(DeploymentView view) {
         Optional<RolloutAction> restored = restore(view);
         return restored.isPresent()
                 ? restored
                 : raise(view, view.desired() - view.canarySpec(), CountText.of(view.desired(), "pod") + " are wanted");
     }
 
-    private static Optional<RolloutAction> raise(DeploymentView view, int wanted, String because) {
-        if (view.stableSpec() >= wanted) {
+    private static Optional<RolloutAction> raise(DeploymentView view, int replicas, String reason) {
+        if (view.stableSpec() >= replicas) {
             return Optional.empty();
         }
         return Optional.of(DeploymentEdit.of(view.stable())
-                .replicas(wanted)
-                .write("scale stable " + view.terms().app() + " from " + view.stableSpec() + " to " + wanted + ": "
-                        + because));
+                .replicas(replicas)
+                .write("scale stable " + view.terms().app() + " from " + view.stableSpec() + " to " + replicas + ": "
+                        + reason));
     }
 }

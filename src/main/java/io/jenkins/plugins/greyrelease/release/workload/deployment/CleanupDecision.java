@@ -36,17 +36,17 @@ final class CleanupDecision {
 
     /** The next action that must precede the removal of the labels, or empty if there is none. */
     static Optional<RolloutAction> before(DeploymentView view) {
-        return AutoscalerDecision.thaw(view).or(() -> canaryGone(view)).or(() -> kept(view));
+        return AutoscalerDecision.thaw(view).or(() -> canaryGone(view)).or(() -> keepLock(view));
     }
 
-    private static Optional<RolloutAction> kept(DeploymentView view) {
+    private static Optional<RolloutAction> keepLock(DeploymentView view) {
         // A hand-over cannot be rolled back halfway. It first completes on the new version and is rolled back
         // afterwards.
-        boolean returned = view.goingBack() || view.terms().revert();
-        if (view.goal() instanceof RolloutGoal.Promote && view.goal().keepsLock() && !returned) {
+        boolean rolledBack = view.rollsBack() || view.terms().revert();
+        if (view.goal() instanceof RolloutGoal.Promote && view.goal().keepsLock() && !rolledBack) {
             return Optional.of(new Wait("the next cluster to be locked", Duration.ZERO));
         }
-        return view.goal().keepsLock() && returned
+        return view.goal().keepsLock() && rolledBack
                 ? Optional.of(new Reached(
                         End.RETURNED,
                         view.terms().app() + " runs the old version again, and is locked until every cluster of the"
@@ -56,22 +56,22 @@ final class CleanupDecision {
 
     /** Waits for the garbage collector to orphan the ReplicaSets of a canary that is being deleted. */
     private static Optional<RolloutAction> canaryGone(DeploymentView view) {
-        if (view.canary().isEmpty() || view.canaryLives()) {
+        if (view.canary().isEmpty() || view.hasLiveCanary()) {
             return Optional.empty();
         }
         Deployment canary = view.canary().get();
-        Duration left = RollbackDecision.COLLECTION.minus(view.idle());
-        boolean owns = view.fresh().sets().stream().anyMatch(set -> Workloads.owns(canary, set));
-        boolean refused = view.seen()
-                .refused()
+        Duration remaining = RollbackDecision.GC_TIMEOUT.minus(view.idle());
+        boolean owns = view.newPods().sets().stream().anyMatch(set -> Workloads.owns(canary, set));
+        boolean refused = view.snapshot()
+                .rejected()
                 .contains(Kind.DEPLOYMENT.named(view.terms().canaryName()));
-        if (owns || refused || !left.isNegative() && !left.isZero()) {
+        if (owns || refused || !remaining.isNegative() && !remaining.isZero()) {
             return Optional.of(new Wait(
                     "the garbage collector to let go of canary " + view.terms().canaryName(),
-                    owns || refused ? Duration.ZERO : left));
+                    owns || refused ? Duration.ZERO : remaining));
         }
         // The canary no longer owns anything, so the finalizer can be removed safely.
-        Deployment free = new DeploymentBuilder(canary)
+        Deployment withoutFinalizer = new DeploymentBuilder(canary)
                 .editMetadata()
                 .withFinalizers(canary.getMetadata().getFinalizers().stream()
                         .filter(finalizer -> !finalizer.equals("orphan"))
@@ -81,7 +81,7 @@ final class CleanupDecision {
         return Optional.of(new RolloutAction.Update<>(
                 Kind.DEPLOYMENT,
                 canary,
-                free,
+                withoutFinalizer,
                 "let canary " + view.terms().canaryName() + " go: nobody collects, and it owns nothing",
                 true));
     }

@@ -21,16 +21,16 @@ record DeploymentDecision(DeploymentView view) implements WorkloadDecision {
 
     @Override
     public Optional<RolloutAction> withoutLock() {
-        if (view.canaryLives()) {
+        if (view.hasLiveCanary()) {
             return Optional.of(canaryWithoutLock(view.canary().orElseThrow()));
         }
         if (view.goal() instanceof RolloutGoal.Hold) {
             return Optional.empty();
         }
         String app = view.terms().app();
-        boolean isNew = LockDecision.hasWantedTemplate(view);
-        boolean adopted = view.fresh().sets().stream().anyMatch(set -> Workloads.owns(view.stable(), set));
-        boolean parked = view.old().sets().stream().anyMatch(Workloads::isParked);
+        boolean isNew = LockDecision.hasTargetTemplate(view);
+        boolean adopted = view.newPods().sets().stream().anyMatch(set -> Workloads.owns(view.stable(), set));
+        boolean parked = view.oldPods().sets().stream().anyMatch(Workloads::isParked);
         // Only the release can finish a hand-over, regardless of which template was written when the lock was removed.
         if (parked || (isNew || adopted) && (Workloads.paused(view.stable()) || AutoscalerDecision.frozen(view))) {
             return Optional.of(LockDecision.lock(view.edit(), view, ReleasePhase.PROMOTE, view.stableSpec())
@@ -52,8 +52,8 @@ record DeploymentDecision(DeploymentView view) implements WorkloadDecision {
                             + ", as GitOps does when it writes the old spec back, while canary " + terms.canaryName()
                             + " is still there. Stop whatever wrote that, then put the labels back or roll back");
         }
-        int noted = Workloads.number(canary, ReleaseLabels.DESIRED, view.stableSpec());
-        int desired = terms.surge() ? Math.max(noted, view.stableSpec()) : noted;
+        int recordedDesired = Workloads.number(canary, ReleaseLabels.DESIRED, view.stableSpec());
+        int desired = terms.surge() ? Math.max(recordedDesired, view.stableSpec()) : recordedDesired;
         // If the canary is labelled as being in the hand-over, the release itself paused the stable Deployment.
         WorkloadEdit edit = Deployments.handingOver(canary)
                 ? DeploymentEdit.of(view.stable()).paused(false)
@@ -79,13 +79,13 @@ record DeploymentDecision(DeploymentView view) implements WorkloadDecision {
 
     @Override
     public Optional<RolloutAction> restoreCapacity() {
-        return CapacityDecision.whole(view);
+        return CapacityDecision.restoreFully(view);
     }
 
     @Override
     public Optional<RolloutAction> acceptFailures() {
         int restarts = CanaryHealth.restarts(view);
-        return !view.canaryLives() || restarts <= Workloads.number(view.stable(), ReleaseLabels.RESTARTS, 0)
+        return !view.hasLiveCanary() || restarts <= Workloads.number(view.stable(), ReleaseLabels.RESTARTS, 0)
                 ? Optional.empty()
                 : Optional.of(view.edit()
                         .label(ReleaseLabels.RESTARTS, restarts)

@@ -44,8 +44,8 @@ final class DeploymentEdit extends WorkloadEdit {
     }
 
     @Override
-    public DeploymentEdit says(ReleaseEvent.Kind event) {
-        super.says(event);
+    public DeploymentEdit eventKind(ReleaseEvent.Kind event) {
+        super.eventKind(event);
         return this;
     }
 

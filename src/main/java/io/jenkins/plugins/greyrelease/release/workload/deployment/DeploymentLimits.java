@@ -40,23 +40,27 @@ final class DeploymentLimits {
      * another. With 3 pods, 25 % rounds down to 0, so one pod may be unavailable, as in a rolling update.
      */
     static SurgeLimits surgeLimits(ReleaseSpec spec, Deployment stable) {
-        String surge = spec.limits().maxSurge().orElseGet(() -> own(stable, RollingUpdateDeployment::getMaxSurge));
-        if (!ownHolds(spec, stable)) {
+        String surge = spec.limits()
+                .maxSurge()
+                .orElseGet(() -> rollingUpdateValue(stable, RollingUpdateDeployment::getMaxSurge));
+        if (!usesOwnMaxUnavailable(spec, stable)) {
             return new SurgeLimits(surge, spec.limits().maxUnavailable().orElse("0"));
         }
         Integer replicas = stable.getSpec().getReplicas();
-        SurgeLimits own = new SurgeLimits(surge, own(stable, RollingUpdateDeployment::getMaxUnavailable));
+        SurgeLimits own =
+                new SurgeLimits(surge, rollingUpdateValue(stable, RollingUpdateDeployment::getMaxUnavailable));
         return own.unavailable(replicas == null ? 1 : replicas) > 0 ? own : new SurgeLimits(surge, "1");
     }
 
     /** Whether the Deployment's maxUnavailable applies, because its maxSurge is 0 and the release overrides neither. */
-    static boolean ownHolds(ReleaseSpec spec, Deployment stable) {
+    static boolean usesOwnMaxUnavailable(ReleaseSpec spec, Deployment stable) {
         return spec.limits().maxSurge().isEmpty()
                 && spec.limits().maxUnavailable().isEmpty()
-                && own(stable, RollingUpdateDeployment::getMaxSurge).matches("0+%?");
+                && rollingUpdateValue(stable, RollingUpdateDeployment::getMaxSurge)
+                        .matches("0+%?");
     }
 
-    private static String own(Deployment stable, Function<RollingUpdateDeployment, IntOrString> amount) {
+    private static String rollingUpdateValue(Deployment stable, Function<RollingUpdateDeployment, IntOrString> amount) {
         return Optional.ofNullable(stable.getSpec().getStrategy())
                 .map(strategy -> strategy.getRollingUpdate())
                 .map(amount)

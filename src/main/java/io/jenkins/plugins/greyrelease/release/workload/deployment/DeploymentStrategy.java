@@ -69,8 +69,8 @@ public final class DeploymentStrategy implements WorkloadStrategy {
     }
 
     @Override
-    public PodCounts count(AppSnapshot seen, RolloutTerms terms) {
-        return ReplicaSetPods.count(seen, terms);
+    public PodCounts count(AppSnapshot snapshot, RolloutTerms terms) {
+        return ReplicaSetPods.count(snapshot, terms);
     }
 
     @Override
@@ -86,7 +86,7 @@ public final class DeploymentStrategy implements WorkloadStrategy {
 
     @Override
     public CompletableFuture<RolloutContext> inProgress(FleetMember member, ReleaseSpec spec, HasMetadata workload) {
-        return new RolloutRecovery(member, spec).underWay((Deployment) workload);
+        return new RolloutRecovery(member, spec).inProgress((Deployment) workload);
     }
 
     @Override
@@ -101,8 +101,8 @@ public final class DeploymentStrategy implements WorkloadStrategy {
     }
 
     @Override
-    public WorkloadDecision decide(AppSnapshot seen, RolloutGoal goal, RolloutTerms terms) {
-        return new DeploymentDecision(DeploymentView.of(seen, goal, terms));
+    public WorkloadDecision decide(AppSnapshot snapshot, RolloutGoal goal, RolloutTerms terms) {
+        return new DeploymentDecision(DeploymentView.of(snapshot, goal, terms));
     }
 
     @Override

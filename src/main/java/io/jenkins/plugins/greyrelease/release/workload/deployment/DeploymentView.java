@@ -28,26 +28,26 @@ import java.util.Optional;
  * @param fresh the ReplicaSets and pods that the canary owns, or owned before the hand-over
  */
 public record DeploymentView(
-        AppSnapshot seen,
+        AppSnapshot snapshot,
         RolloutGoal goal,
         RolloutTerms terms,
         Optional<Deployment> canary,
         Deployment stable,
-        VersionPods old,
-        VersionPods fresh)
+        VersionPods oldPods,
+        VersionPods newPods)
         implements RolloutView {
     /** How long to wait for more pods to become available, so that one write covers them all. */
-    private static final Duration GATHER = Duration.ofSeconds(10);
+    private static final Duration COALESCE_WINDOW = Duration.ofSeconds(10);
 
     /** Assigns ReplicaSets and pods to the old and the new version. */
     public static DeploymentView of(AppSnapshot seen, RolloutGoal goal, RolloutTerms terms) {
         Deployment stable = (Deployment) seen.stable().orElseThrow();
         Optional<Deployment> canary = seen.canary().map(Deployment.class::cast);
         List<ReplicaSet> sets = Deployments.replicaSets(seen.revisions());
-        List<ReplicaSet> fresh =
-                sets.stream().filter(rs -> isCanarys(rs, canary, terms)).toList();
-        List<ReplicaSet> old = sets.stream()
-                .filter(rs -> !fresh.contains(rs))
+        List<ReplicaSet> newPods =
+                sets.stream().filter(rs -> belongsToCanary(rs, canary, terms)).toList();
+        List<ReplicaSet> oldPods = sets.stream()
+                .filter(rs -> !newPods.contains(rs))
                 .filter(rs -> Workloads.owns(stable, rs) || isParked(rs, stable))
                 .toList();
         return new DeploymentView(
@@ -56,11 +56,11 @@ public record DeploymentView(
                 terms,
                 canary,
                 stable,
-                VersionPods.of(old, podsOf(old, seen), seen.serving()),
-                VersionPods.of(fresh, podsOf(fresh, seen), seen.serving()));
+                VersionPods.of(oldPods, podsOf(oldPods, seen), seen.serving()),
+                VersionPods.of(newPods, podsOf(newPods, seen), seen.serving()));
     }
 
-    private static boolean isCanarys(ReplicaSet set, Optional<Deployment> canary, RolloutTerms terms) {
+    private static boolean belongsToCanary(ReplicaSet set, Optional<Deployment> canary, RolloutTerms terms) {
         if (canary.isPresent() && Workloads.owns(canary.get(), set)) {
             return true;
         }
@@ -122,8 +122,8 @@ public record DeploymentView(
     }
 
     /** Whether the release has written the new template to the stable Deployment. */
-    boolean dressed() {
-        return TemplateHash.is(stableLabel(ReleaseLabels.TEMPLATE), terms.template());
+    boolean hasNewTemplate() {
+        return TemplateHash.matches(stableLabel(ReleaseLabels.TEMPLATE), terms.template());
     }
 
     /**
@@ -148,7 +148,7 @@ public record DeploymentView(
      * The number of available pods that must remain after a scale-down: the minimum, plus the pods that a drain will
      * evict.
      */
-    int keeps() {
+    int podsToKeep() {
         return floor() + claimed();
     }
 
@@ -172,15 +172,15 @@ public record DeploymentView(
      * effect.
      */
     int oldCertain() {
-        return ScaleSteps.certain(old.available(), old.active(), stableSpec());
+        return ScaleSteps.certain(oldPods.available(), oldPods.active(), stableSpec());
     }
 
     /**
      * The number of available canary pods that are guaranteed to remain once the current {@code spec.replicas} takes
      * effect.
      */
-    int freshCertain() {
-        return ScaleSteps.certain(fresh.available(), fresh.active(), canarySpec());
+    int newCertain() {
+        return ScaleSteps.certain(newPods.available(), newPods.active(), canarySpec());
     }
 
     /**
@@ -190,7 +190,7 @@ public record DeploymentView(
      * {@code minReady} of 30 s, 31 s after a pod became ready, the release waits 9 s more for other pods.
      */
     Duration untilGathered() {
-        Duration gathered = terms.minReady().plus(GATHER).minus(idle());
+        Duration gathered = terms.minReady().plus(COALESCE_WINDOW).minus(idle());
         return gathered.compareTo(untilDeadline()) < 0 ? gathered : untilDeadline();
     }
 }

@@ -24,10 +24,10 @@ public final class Deployments {
 
     /** Whether the deployment controller has observed the latest spec. */
     public static boolean observed(Deployment deployment) {
-        Long seen =
+        Long observedGeneration =
                 deployment.getStatus() == null ? null : deployment.getStatus().getObservedGeneration();
-        Long now = deployment.getMetadata().getGeneration();
-        return now == null || seen != null && seen >= now;
+        Long generation = deployment.getMetadata().getGeneration();
+        return generation == null || observedGeneration != null && observedGeneration >= generation;
     }
 
     /** The revision number; 0 if it has none. */

@@ -40,30 +40,31 @@ final class DryRunWrites {
             Deployment stable, RolloutTerms terms, int desired, List<ReplicaSet> owned) {
         Deployment canary = CanaryDeployment.build(stable, owned, terms, desired);
         CompletableFuture<List<String>> created = cluster.create(Kind.DEPLOYMENT, canary, WriteOptions.DRY_RUN)
-                .handle((answer, failure) -> failure == null
-                        ? changed(terms, answer.getSpec().getTemplate())
+                .handle((response, failure) -> failure == null
+                        ? changed(terms, response.getSpec().getTemplate())
                         : DryRuns.refused(cluster, "create a canary beside " + terms.app(), failure));
         CompletableFuture<List<String>> parked = owned.stream()
                 .max(Comparator.comparingLong(Deployments::revision))
                 .map(newest -> park(stable, newest))
                 .orElseGet(() -> CompletableFuture.completedFuture(List.of()));
-        return created.thenCombine(parked, (some, more) -> {
-            List<String> all = new ArrayList<>(some);
-            all.addAll(more);
+        return created.thenCombine(parked, (createProblems, parkProblems) -> {
+            List<String> all = new ArrayList<>(createProblems);
+            all.addAll(parkProblems);
             return all;
         });
     }
 
     private CompletableFuture<List<String>> park(Deployment stable, ReplicaSet set) {
         // Omit the resourceVersion, so that the dry run does not conflict with frequent status updates.
-        ReplicaSet any = new ReplicaSetBuilder(set)
+        ReplicaSet unversioned = new ReplicaSetBuilder(set)
                 .editMetadata()
                 .withResourceVersion(null)
                 .endMetadata()
                 .build();
-        ReplicaSet parked = ReplicaSetWrites.parked(any, stable.getSpec().getSelector());
-        return cluster.update(Kind.REPLICA_SET, any, parked, WriteOptions.DRY_RUN)
-                .handle((answer, failure) -> failure == null
+        ReplicaSet parked =
+                ReplicaSetWrites.parked(unversioned, stable.getSpec().getSelector());
+        return cluster.update(Kind.REPLICA_SET, unversioned, parked, WriteOptions.DRY_RUN)
+                .handle((response, failure) -> failure == null
                         ? List.of()
                         : DryRuns.refused(
                                 cluster,
@@ -72,12 +73,12 @@ final class DryRunWrites {
                                 failure));
     }
 
-    private static List<String> changed(RolloutTerms terms, PodTemplateSpec answer) {
-        return TemplateHash.same(answer, terms.template())
+    private static List<String> changed(RolloutTerms terms, PodTemplateSpec response) {
+        return TemplateHash.same(response, terms.template())
                 ? List.of()
                 : List.of("a policy of the cluster gives the pods of a canary another template than those of "
                         + terms.app()
-                        + " (" + String.join("; ", TemplateChanges.of(terms.app(), terms.template(), answer))
+                        + " (" + String.join("; ", TemplateChanges.of(terms.app(), terms.template(), response))
                         + "), so the canary's could not be handed over. Let the policy write the same for both, or"
                         + " leave out Deployments with the label " + ReleaseLabels.TRACK
                         + "=canary, such as by the objectSelector of a"

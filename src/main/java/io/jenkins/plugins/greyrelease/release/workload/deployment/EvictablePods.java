@@ -23,7 +23,7 @@ import java.util.Set;
  * @param moving whether the release is in its hand-over. No pod may be evicted until the hand-over ends, which needs no
  *     user action
  */
-public record EvictablePods(int pods, String release, int certain, int floor, boolean moving) {
+public record EvictablePods(int pods, String release, int certain, int floor, boolean isHandingOver) {
 
     /**
      * The app's Deployments and their dependent objects.
@@ -50,22 +50,23 @@ public record EvictablePods(int pods, String release, int certain, int floor, bo
     public static EvictablePods of(Sides sides, int atOnce, String own) {
         Deployment stable = sides.stable();
         String release = Workloads.label(stable, ReleaseLabels.RELEASE);
-        boolean released = !release.isEmpty();
+        boolean isReleasing = !release.isEmpty();
         FinishStep step = FinishStep.of(Workloads.label(stable, ReleaseLabels.STEP));
         boolean surge = "surge".equals(Workloads.label(stable, ReleaseLabels.CAPACITY)) && step == FinishStep.NONE;
-        int desired = !released || surge ? Workloads.replicas(stable) : Workloads.desired(stable, sides.canary());
-        int away = released ? Math.min(atOnce, unavailable(stable, desired)) : atOnce;
+        int desired = !isReleasing || surge ? Workloads.replicas(stable) : Workloads.desired(stable, sides.canary());
+        int maxUnavailable = isReleasing ? Math.min(atOnce, unavailable(stable, desired)) : atOnce;
         int certain = certain(sides, stable)
                 + sides.canary().map(each -> certain(sides, each)).orElse(0);
         int claimed = Math.max(
-                others(stable, own),
-                sides.canary().map(each -> others(each, own)).orElse(0));
-        int floor = Math.max(0, desired - away);
-        boolean moving = step == FinishStep.HANDOVER || step == FinishStep.ROLL || step == FinishStep.DONE;
-        return new EvictablePods(moving ? 0 : Math.max(0, certain - claimed - floor), release, certain, floor, moving);
+                reservedByOthers(stable, own),
+                sides.canary().map(each -> reservedByOthers(each, own)).orElse(0));
+        int floor = Math.max(0, desired - maxUnavailable);
+        boolean isHandingOver = step == FinishStep.HANDOVER || step == FinishStep.ROLL || step == FinishStep.DONE;
+        return new EvictablePods(
+                isHandingOver ? 0 : Math.max(0, certain - claimed - floor), release, certain, floor, isHandingOver);
     }
 
-    private static int others(Deployment deployment, String own) {
+    private static int reservedByOthers(Deployment deployment, String own) {
         return DrainReservation.on(deployment)
                 .filter(claim -> !claim.by().equals(own))
                 .map(DrainReservation::pods)
@@ -88,7 +89,7 @@ public record EvictablePods(int pods, String release, int certain, int floor, bo
 
     /** The release's maxUnavailable, as {@link SurgeLimits#unavailableLabel} wrote it; 0 if the label is missing. */
     private static int unavailable(Deployment stable, int desired) {
-        String agreed = Workloads.label(stable, ReleaseLabels.UNAVAILABLE);
-        return agreed.matches("\\d{1,6}(p)?") ? new SurgeLimits("0", agreed.replace("p", "%")).unavailable(desired) : 0;
+        String label = Workloads.label(stable, ReleaseLabels.UNAVAILABLE);
+        return label.matches("\\d{1,6}(p)?") ? new SurgeLimits("0", label.replace("p", "%")).unavailable(desired) : 0;
     }
 }

@@ -21,13 +21,13 @@ final class ExternalEditDecision {
     /** The reaction to external changes outside the hand-over, or empty if there are none. */
     static Optional<RolloutAction> next(DeploymentView view) {
         Optional<RolloutAction> scaled = absorbScale(view);
-        if (scaled.isPresent() || view.goal() instanceof RolloutGoal.Back || view.goingBack()) {
+        if (scaled.isPresent() || view.goal() instanceof RolloutGoal.Back || view.rollsBack()) {
             // A rollback keeps the Deployment's current template and does not overwrite the edit.
             return scaled;
         }
         Optional<Stop> stop = stableEdited(view).or(() -> view.canary().flatMap(canary -> canaryEdited(view, canary)));
         // Restore capacity before stopping, regardless of what was edited.
-        return stop.flatMap(found -> CapacityDecision.whole(view).or(() -> Optional.of(found)));
+        return stop.flatMap(found -> CapacityDecision.restoreFully(view).or(() -> Optional.of(found)));
     }
 
     /** Accepts an external change to the stable Deployment's {@code replicas} as the new desired count. */
@@ -39,21 +39,21 @@ final class ExternalEditDecision {
                     .write("note again that " + CountText.of(view.desired(), "pod") + " of "
                             + view.terms().app() + " are wanted: somebody spoiled the label that said so"));
         }
-        int wrote = Workloads.number(view.stable(), ReleaseLabels.WROTE, view.stableSpec());
-        if (view.stableIsDesired() || view.stableSpec() == wrote) {
+        int lastWritten = Workloads.number(view.stable(), ReleaseLabels.WROTE, view.stableSpec());
+        if (view.stableIsDesired() || view.stableSpec() == lastWritten) {
             return Optional.empty();
         }
         return Optional.of(DeploymentEdit.of(view.stable())
                 .label(ReleaseLabels.DESIRED, view.stableSpec())
                 .label(ReleaseLabels.WROTE, view.stableSpec())
                 .write("take over " + CountText.of(view.stableSpec(), "pod") + " as the wanted number of "
-                        + view.terms().app() + ": somebody scaled it (it had " + wrote + " of " + view.desired()
+                        + view.terms().app() + ": somebody scaled it (it had " + lastWritten + " of " + view.desired()
                         + ")"));
     }
 
     /** Whether another client changed the stable Deployment's template. */
     static boolean templateEdited(DeploymentView view) {
-        return !TemplateHash.is(
+        return !TemplateHash.matches(
                 view.stableLabel(ReleaseLabels.TEMPLATE),
                 view.stable().getSpec().getTemplate());
     }
@@ -92,7 +92,7 @@ final class ExternalEditDecision {
                     name + " does not carry this release's labels: it is somebody else's, or they were taken off. "
                             + "Put the labels back or delete it, then go on or roll back"));
         }
-        if (!TemplateHash.is(
+        if (!TemplateHash.matches(
                 Workloads.label(canary, ReleaseLabels.TEMPLATE),
                 canary.getSpec().getTemplate())) {
             return Optional.of(new Stop(
@@ -103,13 +103,14 @@ final class ExternalEditDecision {
             return Optional.of(
                     new Stop("canary-paused", "somebody paused " + name + ". Resume it to go on, or roll back"));
         }
-        int wrote = Workloads.number(canary, ReleaseLabels.WROTE, Workloads.replicas(canary));
-        if (Workloads.replicas(canary) != wrote) {
+        int lastWritten = Workloads.number(canary, ReleaseLabels.WROTE, Workloads.replicas(canary));
+        if (Workloads.replicas(canary) != lastWritten) {
             return Optional.of(new Stop(
                     "canary-scaled",
-                    "somebody scaled " + name + " from " + wrote + " to " + Workloads.replicas(canary)
-                            + "; the approved batches allow " + Workloads.number(canary, ReleaseLabels.ALLOWED, wrote)
-                            + ". Scale it back to " + wrote + " to go on, or roll back"));
+                    "somebody scaled " + name + " from " + lastWritten + " to " + Workloads.replicas(canary)
+                            + "; the approved batches allow "
+                            + Workloads.number(canary, ReleaseLabels.ALLOWED, lastWritten)
+                            + ". Scale it back to " + lastWritten + " to go on, or roll back"));
         }
         return Optional.empty();
     }

@@ -39,7 +39,7 @@ final class HandOverDecision {
      * or a shortage of canary pods prevents it.
      */
     static RolloutAction next(DeploymentView view) {
-        if (!view.canaryLives()) {
+        if (!view.hasLiveCanary()) {
             return AdoptionDecision.next(view);
         }
         Deployment canary = view.canary().orElseThrow();
@@ -50,8 +50,8 @@ final class HandOverDecision {
                 .or(() -> prepare(view, canary))
                 .or(() -> ready(view, canary))
                 .or(() -> park(view))
-                .or(() -> dress(view))
-                .orElseGet(() -> release(view, canary));
+                .or(() -> writeSpec(view))
+                .orElseGet(() -> deleteCanary(view, canary));
     }
 
     /** Handles a template that was changed, either by admission during the release's write or by another client. */
@@ -59,7 +59,7 @@ final class HandOverDecision {
         if (!ExternalEditDecision.templateEdited(view)) {
             return Optional.empty();
         }
-        boolean ours = view.dressed()
+        boolean ours = view.hasNewTemplate()
                 && view.stableLabel(ReleaseLabels.GENERATION)
                         .equals(String.valueOf(view.stable().getMetadata().getGeneration()));
         if (!ours && view.goal() instanceof RolloutGoal.Back) {
@@ -78,14 +78,14 @@ final class HandOverDecision {
      * Abandons the hand-over during a rollback. The stable Deployment creates pods from its template, and the canary is
      * removed.
      */
-    private static RolloutAction abandon(DeploymentView view, String because) {
+    private static RolloutAction abandon(DeploymentView view, String reason) {
         return DeploymentEdit.of(view.stable())
                 .label(ReleaseLabels.STEP, "")
                 .label(ReleaseLabels.PHASE, RollbackDecision.phase(view).label())
                 .paused(false)
                 .replicas(view.desired())
-                .says(ReleaseEvent.Kind.HANDOVER)
-                .writeLive("give the hand-over of " + view.terms().app() + " up: " + because);
+                .eventKind(ReleaseEvent.Kind.HANDOVER)
+                .writeLive("give the hand-over of " + view.terms().app() + " up: " + reason);
     }
 
     /**
@@ -93,33 +93,33 @@ final class HandOverDecision {
      * progress deadline applies, and a rollback does not wait while the stable Deployment has the old template.
      */
     private static RolloutAction untilServing(DeploymentView view, String how) {
-        String serving = view.fresh().available() + " of " + view.desired();
-        if (view.goal() instanceof RolloutGoal.Back && !view.dressed()) {
+        String serving = view.newPods().available() + " of " + view.desired();
+        if (view.goal() instanceof RolloutGoal.Back && !view.hasNewTemplate()) {
             return abandon(view, "only " + serving + " pods of the canary serve");
         }
-        String what = "canary " + view.terms().canaryName() + " to " + how + ": " + serving;
+        String description = "canary " + view.terms().canaryName() + " to " + how + ": " + serving;
         return view.goal() instanceof RolloutGoal.Promote
                 ? CanaryHealth.late(view, serving + " pods serve, which")
-                        .orElseGet(() -> new Wait(what, view.untilDeadline()))
-                : new Wait(what, Duration.ZERO);
+                        .orElseGet(() -> new Wait(description, view.untilDeadline()))
+                : new Wait(description, Duration.ZERO);
     }
 
     /** Handles a stable Deployment that creates pods because another client has resumed or scaled it. */
     private static Optional<RolloutAction> disturbed(DeploymentView view) {
-        boolean awake = !Workloads.paused(view.stable());
-        boolean makesPods = view.old().spec() > 0 || view.old().active() > 0;
-        if (view.stableSpec() > 0 && (awake || makesPods)) {
-            return relief(view)
+        boolean isResumed = !Workloads.paused(view.stable());
+        boolean makesPods = view.oldPods().spec() > 0 || view.oldPods().active() > 0;
+        if (view.stableSpec() > 0 && (isResumed || makesPods)) {
+            return growCanaryFirst(view)
                     .or(() -> Optional.of(undo(view, FinishStep.HANDOVER, "somebody un-paused or scaled it")));
         }
-        if (awake) {
+        if (isResumed) {
             return Optional.of(DeploymentEdit.of(view.stable())
                     .paused(true)
                     .writeLive("pause " + view.terms().app() + " again for the hand-over"));
         }
         return makesPods
                 ? Optional.of(new Wait(
-                        "the last " + CountText.of(view.old().active(), "pod") + " of stable "
+                        "the last " + CountText.of(view.oldPods().active(), "pod") + " of stable "
                                 + view.terms().app() + " to go",
                         Duration.ZERO))
                 : Optional.empty();
@@ -129,19 +129,20 @@ final class HandOverDecision {
      * If another client scaled the stable Deployment up, its pods may be needed. Scales the canary up before they are
      * removed.
      */
-    private static Optional<RolloutAction> relief(DeploymentView view) {
-        boolean needed = ScaleSteps.down(view.stableSpec(), 0, view.freshCertain(), view.keeps()) < view.stableSpec();
-        if (!needed || !view.canaryLives() || view.old().available() == 0) {
+    private static Optional<RolloutAction> growCanaryFirst(DeploymentView view) {
+        boolean needed =
+                ScaleSteps.down(view.stableSpec(), 0, view.newCertain(), view.podsToKeep()) < view.stableSpec();
+        if (!needed || !view.hasLiveCanary() || view.oldPods().available() == 0) {
             return Optional.empty();
         }
         Deployment canary = view.canary().orElseThrow();
         return Optional.of(
                 view.canarySpec() < view.desired()
-                        ? sized(view, canary)
+                        ? scaleCanary(view, canary)
                         : untilServing(view, "serve instead of stable"));
     }
 
-    private static RolloutAction sized(DeploymentView view, Deployment canary) {
+    private static RolloutAction scaleCanary(DeploymentView view, Deployment canary) {
         return DeploymentEdit.of(canary)
                 .label(ReleaseLabels.ALLOWED, view.desired())
                 .label(ReleaseLabels.DESIRED, view.desired())
@@ -153,28 +154,28 @@ final class HandOverDecision {
     /**
      * Restores the state from before the replica count was written, including the old template if it is still known.
      */
-    private static RolloutAction undo(DeploymentView view, FinishStep step, String because) {
+    private static RolloutAction undo(DeploymentView view, FinishStep step, String reason) {
         DeploymentEdit edit = DeploymentEdit.of(view.stable())
                 .label(ReleaseLabels.STEP, step.label())
                 .paused(true)
                 .replicas(0);
         origin(view)
-                .filter(old -> !TemplateHash.is(view.stableLabel(ReleaseLabels.TEMPLATE), old))
+                .filter(old -> !TemplateHash.matches(view.stableLabel(ReleaseLabels.TEMPLATE), old))
                 .ifPresent(old -> edit.template(old, view.stable().getMetadata().getGeneration()));
-        return edit.says(ReleaseEvent.Kind.HANDOVER)
-                .writeLive("put " + view.terms().app() + " back to before the hand-over: " + because);
+        return edit.eventKind(ReleaseEvent.Kind.HANDOVER)
+                .writeLive("put " + view.terms().app() + " back to before the hand-over: " + reason);
     }
 
     private static Optional<PodTemplateSpec> origin(DeploymentView view) {
-        return view.old().sets().stream()
+        return view.oldPods().sets().stream()
                 .map(rs -> TemplateHash.withoutHash(rs.getSpec().getTemplate()))
-                .filter(template -> TemplateHash.is(view.stableLabel(ReleaseLabels.ORIGIN), template))
+                .filter(template -> TemplateHash.matches(view.stableLabel(ReleaseLabels.ORIGIN), template))
                 .findFirst();
     }
 
     /** Pauses the canary and scales it to the current desired count. */
     private static Optional<RolloutAction> prepare(DeploymentView view, Deployment canary) {
-        if (handed(view).isEmpty()) {
+        if (canaryReplicaSet(view).isEmpty()) {
             // The ReplicaSet was deleted, and a paused Deployment would not recreate it.
             return Optional.of(
                     Workloads.paused(canary)
@@ -191,7 +192,7 @@ final class HandOverDecision {
                     .writeLive("pause canary " + view.terms().canaryName() + " for the hand-over"));
         }
         if (view.canarySpec() != view.desired()) {
-            return Optional.of(sized(view, canary));
+            return Optional.of(scaleCanary(view, canary));
         }
         return Optional.empty();
     }
@@ -201,14 +202,14 @@ final class HandOverDecision {
         if (!Deployments.observed(view.stable()) || !Deployments.observed(canary)) {
             return Optional.of(new Wait("the deployment controller to see what was written", Duration.ZERO));
         }
-        ReplicaSet handed = handed(view).orElseThrow();
-        if (Workloads.replicas(handed) != view.desired() || view.fresh().spec() != view.desired()) {
+        ReplicaSet handed = canaryReplicaSet(view).orElseThrow();
+        if (Workloads.replicas(handed) != view.desired() || view.newPods().spec() != view.desired()) {
             return Optional.of(new Wait(
                     "canary " + view.terms().canaryName() + " to have one ReplicaSet of "
                             + CountText.of(view.desired(), "pod"),
                     Duration.ZERO));
         }
-        if (view.stableSpec() == 0 && view.fresh().available() < view.floor()) {
+        if (view.stableSpec() == 0 && view.newPods().available() < view.floor()) {
             return Optional.of(untilServing(view, "serve"));
         }
         return Optional.empty();
@@ -216,18 +217,18 @@ final class HandOverDecision {
 
     /** Makes the canary's ReplicaSet the newest revision. */
     private static Optional<RolloutAction.Write> stamp(DeploymentView view) {
-        long newest = view.old().sets().stream()
+        long newest = view.oldPods().sets().stream()
                 .mapToLong(Deployments::revision)
                 .max()
                 .orElse(0);
-        return handed(view)
+        return canaryReplicaSet(view)
                 .filter(set -> Deployments.revision(set) <= newest)
                 .map(set -> ReplicaSetWrites.stamp(set, newest + 1));
     }
 
     /** The canary's ReplicaSet for the new template. */
-    static Optional<ReplicaSet> handed(DeploymentView view) {
-        return view.fresh().sets().stream()
+    static Optional<ReplicaSet> canaryReplicaSet(DeploymentView view) {
+        return view.newPods().sets().stream()
                 .filter(rs -> rs.getMetadata().getDeletionTimestamp() == null)
                 .filter(rs -> TemplateHash.same(
                         rs.getSpec().getTemplate(), view.terms().template()))
@@ -239,11 +240,11 @@ final class HandOverDecision {
      * revision.
      */
     private static Optional<RolloutAction> park(DeploymentView view) {
-        List<ReplicaSet> owned = view.old().sets().stream()
+        List<ReplicaSet> owned = view.oldPods().sets().stream()
                 .filter(rs -> Workloads.owns(view.stable(), rs))
                 .toList();
         List<ReplicaSet> parked =
-                view.old().sets().stream().filter(Workloads::isParked).toList();
+                view.oldPods().sets().stream().filter(Workloads::isParked).toList();
         List<ReplicaSet> parking = new ArrayList<>();
         List<RolloutAction.Write> writes = new ArrayList<>(stamp(view).stream().toList());
         for (ReplicaSet set : owned) {
@@ -253,9 +254,9 @@ final class HandOverDecision {
             if (TemplateHash.same(set.getSpec().getTemplate(), view.terms().template())) {
                 writes.add(ReplicaSetWrites.delete(
                         set, "it equals the new template; the canary's takes its place in history"));
-            } else if (hasTwin(parked, set)) {
+            } else if (hasDuplicate(parked, set)) {
                 writes.add(ReplicaSetWrites.delete(set, "it is an empty double of a parked one"));
-            } else if (!hasTwin(parking, set)) { // a duplicate waits for the next pass
+            } else if (!hasDuplicate(parking, set)) { // a duplicate waits for the next pass
                 writes.add(ReplicaSetWrites.park(set, view.stable().getSpec().getSelector()));
                 parking.add(set);
             }
@@ -266,28 +267,28 @@ final class HandOverDecision {
     }
 
     /** Whether any of the other ReplicaSets has the same template. */
-    static boolean hasTwin(List<ReplicaSet> others, ReplicaSet set) {
+    static boolean hasDuplicate(List<ReplicaSet> others, ReplicaSet set) {
         return others.stream()
                 .anyMatch(other -> TemplateHash.same(
                         other.getSpec().getTemplate(), set.getSpec().getTemplate()));
     }
 
     /** Writes the replica count, then the template. The controller must observe each write before the next. */
-    private static Optional<RolloutAction> dress(DeploymentView view) {
+    private static Optional<RolloutAction> writeSpec(DeploymentView view) {
         if (view.stableSpec() != view.desired()) {
             return Optional.of(DeploymentEdit.of(view.stable())
                     .replicas(view.desired())
                     .writeLive("write " + CountText.of(view.desired(), "pod") + " into the paused "
                             + view.terms().app()));
         }
-        if (!view.dressed()) {
+        if (!view.hasNewTemplate()) {
             return Optional.of(DeploymentEdit.of(view.stable())
                     .template(
                             view.terms().template(), view.stable().getMetadata().getGeneration())
                     .writeLive("write the new template into the paused "
                             + view.terms().app()));
         }
-        boolean fits = handed(view)
+        boolean fits = canaryReplicaSet(view)
                 .filter(rs -> TemplateHash.same(
                         rs.getSpec().getTemplate(), view.stable().getSpec().getTemplate()))
                 .isPresent();
@@ -300,15 +301,15 @@ final class HandOverDecision {
      * Deletes the canary and orphans its ReplicaSet. Background propagation would delete the ReplicaSet and all its
      * pods.
      */
-    private static RolloutAction release(DeploymentView view, Deployment canary) {
-        DeleteOptions exactly = DeleteOptions.of(
+    private static RolloutAction deleteCanary(DeploymentView view, Deployment canary) {
+        DeleteOptions options = DeleteOptions.of(
                         Propagation.ORPHAN, canary.getMetadata().getUid())
                 .at(canary.getMetadata().getResourceVersion());
         return new RolloutAction.Delete<>(
                 Kind.DEPLOYMENT,
                 view.terms().namespace(),
                 view.terms().canaryName(),
-                exactly,
+                options,
                 "delete canary " + view.terms().canaryName() + " without its ReplicaSet",
                 true);
     }

@@ -44,37 +44,45 @@ import java.util.stream.Stream;
  */
 public final class Preflight {
     private final Cluster cluster;
-    private final ImageSources supply;
+    private final ImageSources imageSources;
     private final ReleaseSpec spec;
     private final PreflightReader reader;
     private final String release;
     private final TrafficBackends traffic;
-    private final Optional<String> unknown;
+    private final Optional<String> imageSourceError;
 
     /**
-     * @param asked the fleet-wide release specification
+     * @param requested the fleet-wide release specification
      * @param release the ID that a new release would have
-     * @param supply the image sources
+     * @param imageSources the image sources
      * @param traffic the kinds of objects in which traffic can be split
      */
     public Preflight(
-            FleetMember member, ReleaseSpec asked, String release, ImageSources supply, TrafficBackends traffic) {
+            FleetMember member,
+            ReleaseSpec requested,
+            String release,
+            ImageSources imageSources,
+            TrafficBackends traffic) {
         this.cluster = member.cluster();
-        this.supply = supply;
-        this.spec = supply.in(member.spec(), asked);
+        this.imageSources = imageSources;
+        this.spec = imageSources.in(member.spec(), requested);
         this.reader = new PreflightReader(cluster, spec.namespace());
         this.release = release;
         this.traffic = traffic;
-        this.unknown = supply.unknown(member.spec(), asked);
+        this.imageSourceError = imageSources.unknown(member.spec(), requested);
     }
 
     /** Runs the checks. API errors are returned as results, not as a failed future. */
     public CompletableFuture<PreflightResult> check() {
-        if (unknown.isPresent()) {
+        if (imageSourceError.isPresent()) {
             return CompletableFuture.completedFuture(new PreflightResult.NoAnswer(
                     cluster.name(),
                     new KubeException(
-                            cluster.name(), "find out where its images are", Reason.UNREACHABLE, 0, unknown.get())));
+                            cluster.name(),
+                            "find out where its images are",
+                            Reason.UNREACHABLE,
+                            0,
+                            imageSourceError.get())));
         }
         return reader.find(Kind.DEPLOYMENT, spec.app())
                 .thenCompose(found -> found.isEmpty() ? absent() : present(found.get()))
@@ -127,91 +135,95 @@ public final class Preflight {
         CompletableFuture<PreflightObjects> read = reader.read(stable);
         return RightsReview.missing(cluster, rights, spec.namespace())
                 .thenCompose(missing -> missing.isEmpty()
-                        ? read.thenCompose(this::judge)
+                        ? read.thenCompose(this::evaluate)
                         : CompletableFuture.completedFuture(refused(
                                 Optional.of(stable),
-                                missing.stream().map(Right.Lack::words).toList())));
+                                missing.stream().map(Right.Lack::describe).toList())));
     }
 
-    private CompletableFuture<PreflightResult> judge(PreflightObjects facts) {
+    private CompletableFuture<PreflightResult> evaluate(PreflightObjects objects) {
         Problems problems = new Problems();
         return RequestedTemplate.of(
-                        cluster, Kind.DEPLOYMENT, spec.change(), facts.stable(), facts.revisions(), problems)
+                        cluster, Kind.DEPLOYMENT, spec.change(), objects.stable(), objects.revisions(), problems)
                 .thenCompose(wanted -> new TrafficPreflight(cluster, spec, release, traffic)
                         .check(
-                                facts.services(),
-                                facts.stable().getSpec().getTemplate(),
-                                pods -> Neighbours.among(facts.replicaSets(), pods, List.of(spec.app())))
-                        .thenCompose(findings -> judge(facts, wanted, findings, problems)));
+                                objects.services(),
+                                objects.stable().getSpec().getTemplate(),
+                                pods -> Neighbours.among(objects.replicaSets(), pods, List.of(spec.app())))
+                        .thenCompose(findings -> judge(objects, wanted, findings, problems)));
     }
 
     private CompletableFuture<PreflightResult> judge(
-            PreflightObjects facts,
+            PreflightObjects objects,
             Optional<PodTemplateSpec> wanted,
             TrafficPreflight.Findings routes,
             Problems problems) {
         routes.problems().forEach(problems::add);
         if (wanted.isEmpty()) {
-            return CompletableFuture.completedFuture(refused(Optional.of(facts.stable()), problems.found()));
+            return CompletableFuture.completedFuture(refused(Optional.of(objects.stable()), problems.found()));
         }
-        if (TemplateHash.same(wanted.get(), facts.stable().getSpec().getTemplate())) {
-            return CompletableFuture.completedFuture(new PreflightResult.Done(cluster.name(), facts.stable()));
+        if (TemplateHash.same(wanted.get(), objects.stable().getSpec().getTemplate())) {
+            return CompletableFuture.completedFuture(new PreflightResult.Done(cluster.name(), objects.stable()));
         }
-        PreflightRules.check(facts, spec, wanted.get(), spec.app() + "-" + release, problems);
-        Autoscalers autoscalers = PreflightRules.autoscalers(facts);
-        Limits limits = DeploymentLimits.of(spec, facts.stable(), autoscalers);
-        PreflightRules.limits(facts, spec, wanted.get(), limits, problems);
-        return supply.of(wanted.get(), facts.stable().getSpec().getTemplate(), earlier(facts))
-                .thenCompose(answer -> {
-                    answer.lacks().forEach(problems::add);
-                    return problems.none()
+        PreflightRules.check(objects, spec, wanted.get(), spec.app() + "-" + release, problems);
+        Autoscalers autoscalers = PreflightRules.autoscalers(objects);
+        Limits limits = DeploymentLimits.of(spec, objects.stable(), autoscalers);
+        PreflightRules.limits(objects, spec, wanted.get(), limits, problems);
+        return imageSources
+                .of(wanted.get(), objects.stable().getSpec().getTemplate(), earlier(objects))
+                .thenCompose(response -> {
+                    response.lacks().forEach(problems::add);
+                    return problems.isEmpty()
                             ? admitted(
                                     new PreflightResult.Ready(
                                             cluster.name(),
-                                            facts.stable(),
+                                            objects.stable(),
                                             wanted.get(),
                                             autoscalers,
                                             limits,
-                                            remarks(facts.stable(), answer.unproven(), routes.warnings()),
+                                            warnings(objects.stable(), response.unproven(), routes.warnings()),
                                             routes.routes()),
-                                    facts)
-                            : CompletableFuture.completedFuture(refused(Optional.of(facts.stable()), problems.found()));
+                                    objects)
+                            : CompletableFuture.completedFuture(
+                                    refused(Optional.of(objects.stable()), problems.found()));
                 });
     }
 
     /** The images in the app's history in this cluster, which nodes may still have cached. */
-    private static Set<String> earlier(PreflightObjects facts) {
-        return facts.owned().stream()
+    private static Set<String> earlier(PreflightObjects objects) {
+        return objects.owned().stream()
                 .flatMap(each -> PodImages.of(each.getSpec().getTemplate()).stream())
                 .collect(Collectors.toUnmodifiableSet());
     }
 
     /** Dry-runs the template through webhooks and defaulting, first on the stable Deployment and then on a canary. */
-    private CompletableFuture<PreflightResult> admitted(PreflightResult.Ready asked, PreflightObjects facts) {
-        Deployment stable = facts.stable();
+    private CompletableFuture<PreflightResult> admitted(PreflightResult.Ready requested, PreflightObjects objects) {
+        Deployment stable = objects.stable();
         return cluster.update(
                         Kind.DEPLOYMENT,
                         stable,
-                        WorkloadFields.withTemplate(stable, asked.template()),
+                        WorkloadFields.withTemplate(stable, requested.template()),
                         WriteOptions.DRY_RUN)
-                .thenCompose(answer -> {
-                    PodTemplateSpec template = answer.getSpec().getTemplate();
+                .thenCompose(response -> {
+                    PodTemplateSpec template = response.getSpec().getTemplate();
                     if (TemplateHash.same(template, stable.getSpec().getTemplate())) {
                         return CompletableFuture.completedFuture(new PreflightResult.Done(cluster.name(), stable));
                     }
-                    Limits limits = asked.limits();
+                    Limits limits = requested.limits();
                     return new DryRunWrites(cluster)
-                            .problems(stable, terms(template, limits), limits.desired(), facts.owned())
+                            .problems(stable, terms(template, limits), limits.desired(), objects.owned())
                             .thenCombine(
                                     new ConfigCheck(cluster, spec, release).problems(template),
-                                    (some, more) -> Stream.concat(some.stream(), more.stream())
+                                    (writeProblems, configProblems) -> Stream.concat(
+                                                    writeProblems.stream(), configProblems.stream())
                                             .toList())
-                            .thenApply(problems ->
-                                    problems.isEmpty() ? asked.with(template) : refused(Optional.of(stable), problems));
+                            .thenApply(problems -> problems.isEmpty()
+                                    ? requested.with(template)
+                                    : refused(Optional.of(stable), problems));
                 });
     }
 
-    private List<String> remarks(Deployment stable, List<String> unproven, List<String> warnings) {
+    private List<String> warnings(Deployment stable, List<String> unproven, List<String> warnings) {
         List<String> all = new ArrayList<>(unproven);
         all.addAll(warnings);
         if (!spec.gitopsHandled()) {

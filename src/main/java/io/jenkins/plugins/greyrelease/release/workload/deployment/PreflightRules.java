@@ -24,49 +24,53 @@ import java.util.Optional;
 /** The rules that can prevent a release from starting, each with its error message. Pure. */
 final class PreflightRules {
     /** The Kubernetes default for {@code spec.progressDeadlineSeconds}. */
-    private static final int USUAL_DEADLINE = 600;
+    private static final int DEFAULT_DEADLINE_SECONDS = 600;
 
     private PreflightRules() {}
 
     static void check(
-            PreflightObjects facts, ReleaseSpec spec, PodTemplateSpec template, String canaryName, Problems problems) {
-        workload(facts, problems);
+            PreflightObjects objects,
+            ReleaseSpec spec,
+            PodTemplateSpec template,
+            String canaryName,
+            Problems problems) {
+        workload(objects, problems);
         if (!spec.gitopsHandled()) {
-            owner(facts.stable(), problems);
+            owner(objects.stable(), problems);
         }
-        if (canaryName.length() > NamePatterns.LONGEST_LABEL) {
+        if (canaryName.length() > NamePatterns.MAX_LABEL_LENGTH) {
             problems.add("the canary would be called " + canaryName + ", " + canaryName.length()
-                    + " characters long; names that serve as labels have at most " + NamePatterns.LONGEST_LABEL
+                    + " characters long; names that serve as labels have at most " + NamePatterns.MAX_LABEL_LENGTH
                     + ", so the app's name may have "
-                    + (NamePatterns.LONGEST_LABEL
+                    + (NamePatterns.MAX_LABEL_LENGTH
                             - (canaryName.length() - spec.app().length())));
         }
-        if (!Selector.matches(facts.stable().getSpec().getSelector(), podLabels(template))) {
+        if (!Selector.matches(objects.stable().getSpec().getSelector(), podLabels(template))) {
             problems.add("the new template's labels " + podLabels(template) + " do not match the selector "
-                    + facts.stable().getSpec().getSelector().getMatchLabels()
+                    + objects.stable().getSpec().getSelector().getMatchLabels()
                     + " of the Deployment, which cannot be changed; keep those labels");
         }
-        SelectorCheck.check(facts, template, problems);
-        autoscaling(facts, problems);
+        SelectorCheck.check(objects, template, problems);
+        autoscaling(objects, problems);
     }
 
-    static Autoscalers autoscalers(PreflightObjects facts) {
-        return Autoscalers.of(facts.hpas(), facts.scaledObjects(), facts.vpas(), facts.stable());
+    static Autoscalers autoscalers(PreflightObjects objects) {
+        return Autoscalers.of(objects.hpas(), objects.scaledObjects(), objects.vpas(), objects.stable());
     }
 
     static void limits(
-            PreflightObjects facts, ReleaseSpec spec, PodTemplateSpec template, Limits limits, Problems problems) {
-        SurgeLimits agreed = limits.surgeLimits();
-        if (agreed.standStill(limits.desired())) {
-            problems.add("no pod could ever be replaced: maxSurge " + agreed.maxSurge()
+            PreflightObjects objects, ReleaseSpec spec, PodTemplateSpec template, Limits limits, Problems problems) {
+        SurgeLimits surgeLimits = limits.surgeLimits();
+        if (surgeLimits.bothZero(limits.desired())) {
+            problems.add("no pod could ever be replaced: maxSurge " + surgeLimits.maxSurge()
                     + (spec.limits().maxSurge().isPresent() ? " is asked for" : " is the Deployment's own")
-                    + ", maxUnavailable " + agreed.maxUnavailable()
+                    + ", maxUnavailable " + surgeLimits.maxUnavailable()
                     + (spec.limits().maxUnavailable().isPresent() ? " is asked for" : " is the default")
                     + ", and both are no pod of " + limits.desired() + "; write maxUnavailable: 1 or maxSurge: 1");
         } else if (limits.surge()
-                && DeploymentLimits.ownHolds(spec, facts.stable())
+                && DeploymentLimits.usesOwnMaxUnavailable(spec, objects.stable())
                 && !(spec.change() instanceof ReleaseSpec.Change.Earlier)) {
-            problems.add("the maxSurge of " + named(facts.stable())
+            problems.add("the maxSurge of " + named(objects.stable())
                     + " is 0, but the canary of an autoscaled app, or with capacity: 'surge', runs beside"
                     + " all its pods; write maxSurge: 1 to allow that, or capacity: 'replace'");
         }
@@ -75,8 +79,8 @@ final class PreflightRules {
                     + " pods, so a canary beside them would exceed it; raise the maximum, release when load is"
                     + " lower, or release with capacity: 'replace', maxSurge: 0 and maxUnavailable: 1");
         }
-        deadlines(facts.stable(), spec, limits.minReady(), problems);
-        QuotaCheck.check(facts.quotas(), LimitDefaults.fill(template, facts.limitRanges()), limits, problems);
+        deadlines(objects.stable(), spec, limits.minReady(), problems);
+        QuotaCheck.check(objects.quotas(), LimitDefaults.fill(template, objects.limitRanges()), limits, problems);
     }
 
     /**
@@ -85,17 +89,17 @@ final class PreflightRules {
      */
     private static void deadlines(Deployment stable, ReleaseSpec spec, Duration minReady, Problems problems) {
         Integer given = stable.getSpec().getProgressDeadlineSeconds();
-        long deadline = given == null ? USUAL_DEADLINE : given;
+        long deadline = given == null ? DEFAULT_DEADLINE_SECONDS : given;
         long seconds = minReady.toSeconds();
         boolean late = minReady.compareTo(spec.timing().progressDeadline()) >= 0;
-        String longer = "progressDeadline: '" + Durations.brief(minReady.plusSeconds(USUAL_DEADLINE)) + "'";
+        String longer = "progressDeadline: '" + Durations.brief(minReady.plusSeconds(DEFAULT_DEADLINE_SECONDS)) + "'";
         if (seconds >= deadline) {
             problems.add("minReadySeconds is " + seconds + " s, and Kubernetes demands less than the"
                     + " Deployment's spec.progressDeadlineSeconds of " + deadline + " s; release with a smaller"
                     + " minReadySeconds, or raise the other: kubectl patch deployment "
                     + stable.getMetadata().getName() + " -n "
                     + stable.getMetadata().getNamespace()
-                    + " -p '{\"spec\":{\"progressDeadlineSeconds\":" + (seconds + USUAL_DEADLINE) + "}}'"
+                    + " -p '{\"spec\":{\"progressDeadlineSeconds\":" + (seconds + DEFAULT_DEADLINE_SECONDS) + "}}'"
                     + (late ? " and say " + longer + " for the release" : ""));
         } else if (late) {
             problems.add("pods count only after minReadySeconds of " + seconds + " s, and the release gives them "
@@ -103,8 +107,8 @@ final class PreflightRules {
         }
     }
 
-    private static void workload(PreflightObjects facts, Problems problems) {
-        Deployment stable = facts.stable();
+    private static void workload(PreflightObjects objects, Problems problems) {
+        Deployment stable = objects.stable();
         String app = named(stable);
         var strategy = stable.getSpec().getStrategy();
         if (strategy != null && "Recreate".equals(strategy.getType())) {
@@ -118,8 +122,8 @@ final class PreflightRules {
             problems.add(app + " is paused by its owner (spec.paused); un-pause it first: kubectl rollout resume " + app
                     + " -n " + stable.getMetadata().getNamespace());
         }
-        midRollout(facts).ifPresent(problems::add);
-        for (PersistentVolumeClaim claim : facts.claims()) {
+        midRollout(objects).ifPresent(problems::add);
+        for (PersistentVolumeClaim claim : objects.claims()) {
             List<String> modes = claim.getSpec().getAccessModes();
             if (modes != null && !modes.contains("ReadWriteMany") && !modes.contains("ReadOnlyMany")) {
                 problems.add("the volume " + claim.getMetadata().getName() + " of " + app + " is " + modes
@@ -128,19 +132,19 @@ final class PreflightRules {
             }
         }
         Map<String, String> labels = podLabels(stable.getSpec().getTemplate());
-        for (Deployment other : facts.deployments()) {
+        for (Deployment other : objects.deployments()) {
             if (!other.getMetadata().getName().equals(stable.getMetadata().getName())
                     && (Selector.matches(other.getSpec().getSelector(), labels)
                             || Selector.matches(
                                     stable.getSpec().getSelector(),
                                     podLabels(other.getSpec().getTemplate())))) {
-                problems.add(named(other) + " and " + app + " select each other's pods; " + apart(other));
+                problems.add(named(other) + " and " + app + " select each other's pods; " + overlapAdvice(other));
             }
         }
     }
 
     /** Suggests a fix for another Deployment that selects the app's pods. */
-    private static String apart(Deployment other) {
+    private static String overlapAdvice(Deployment other) {
         String release = Workloads.label(other, ReleaseLabels.RELEASE);
         String left = "it is the canary of release " + release + ", left behind without its lock";
         if (Workloads.isCanary(other) && Workloads.replicas(other) == 0) {
@@ -150,17 +154,19 @@ final class PreflightRules {
         return "give them selectors that do not overlap" + (release.isEmpty() ? "" : " (" + left + ")");
     }
 
-    private static Optional<String> midRollout(PreflightObjects facts) {
-        Deployment stable = facts.stable();
-        Long seen = stable.getStatus() == null ? null : stable.getStatus().getObservedGeneration();
-        if (seen == null || seen < stable.getMetadata().getGeneration()) {
+    private static Optional<String> midRollout(PreflightObjects objects) {
+        Deployment stable = objects.stable();
+        Long observedGeneration =
+                stable.getStatus() == null ? null : stable.getStatus().getObservedGeneration();
+        if (observedGeneration == null
+                || observedGeneration < stable.getMetadata().getGeneration()) {
             return Optional.of(
                     "the controller has not seen the last change of " + named(stable) + " yet; try again in a moment");
         }
         int wanted = stable.getSpec().getReplicas();
         int updated =
                 Optional.ofNullable(stable.getStatus().getUpdatedReplicas()).orElse(0);
-        long active = facts.owned().stream()
+        long active = objects.owned().stream()
                 .filter(rs -> rs.getSpec().getReplicas() > 0)
                 .count();
         if (active > 1 || updated < wanted) {
@@ -195,8 +201,8 @@ final class PreflightRules {
                         + " instead, or let the pipeline write it there too and say gitops: 'handled'");
     }
 
-    private static void autoscaling(PreflightObjects facts, Problems problems) {
-        if (autoscalers(facts) instanceof Autoscalers.Conflict conflict) {
+    private static void autoscaling(PreflightObjects objects, Problems problems) {
+        if (autoscalers(objects) instanceof Autoscalers.Conflict conflict) {
             conflict.reasons().forEach(problems::add);
         }
     }

@@ -21,17 +21,17 @@ final class PromotionDecision {
 
     /** The next action in a cluster whose batches have all passed. */
     static RolloutAction next(DeploymentView view) {
-        if (!view.canaryLives()) {
+        if (!view.hasLiveCanary()) {
             // There is no canary to promote. Either it was deleted, or no batch has run yet and it may still be
             // created.
-            return BatchDecision.begin(view, !view.phaseIs(ReleasePhase.PROMOTE));
+            return BatchDecision.createCanary(view, !view.phaseIs(ReleasePhase.PROMOTE));
         }
         Optional<RolloutAction> before = BatchDecision.towards(view, view.desired(), 0)
                 .or(() -> trim(view))
                 .or(() -> AutoscalerDecision.freeze(view, view.stableIsDesired()))
                 .or(() -> drain(view));
         if (before.isEmpty()) {
-            return enter(view);
+            return startHandOver(view);
         }
         return view.phaseIs(ReleasePhase.PROMOTE)
                 ? before.get()
@@ -50,12 +50,12 @@ final class PromotionDecision {
 
     private static Optional<RolloutAction> drain(DeploymentView view) {
         int current = view.stableSpec();
-        if (current > 0 && view.old().active() > current) {
+        if (current > 0 && view.oldPods().active() > current) {
             return Optional.of(
                     new Wait("stable " + view.terms().app() + " to shrink to " + current, view.untilDeadline()));
         }
         int slice = ScaleSteps.drain(current, view.maxSurge(), view.maxUnavailable());
-        int down = ScaleSteps.down(current, current - slice, view.freshCertain(), view.keeps());
+        int down = ScaleSteps.down(current, current - slice, view.newCertain(), view.podsToKeep());
         if (down > 0) {
             return Optional.of(DeploymentEdit.of(view.stable())
                     .label(ReleaseLabels.STEP, FinishStep.DRAIN.label())
@@ -63,21 +63,21 @@ final class PromotionDecision {
                     .replicas(current - down)
                     .writeLive("scale stable " + view.terms().app() + " from " + current + " to " + (current - down)
                             + ": canary " + view.terms().canaryName() + " serves with "
-                            + CountText.of(view.fresh().available(), "pod")));
+                            + CountText.of(view.newPods().available(), "pod")));
         }
-        return current == 0 ? Optional.empty() : Optional.of(last(view));
+        return current == 0 ? Optional.empty() : Optional.of(awaitLastPods(view));
     }
 
-    private static RolloutAction last(DeploymentView view) {
+    private static RolloutAction awaitLastPods(DeploymentView view) {
         return CanaryHealth.late(view, "stable " + view.terms().app())
                 .orElseGet(() -> new Wait(
-                        "the last " + CountText.of(view.old().active(), "pod") + " of stable "
+                        "the last " + CountText.of(view.oldPods().active(), "pod") + " of stable "
                                 + view.terms().app() + " to go",
                         view.untilDeadline()));
     }
 
-    private static RolloutAction enter(DeploymentView view) {
-        if (HandOverDecision.handed(view).isEmpty()) {
+    private static RolloutAction startHandOver(DeploymentView view) {
+        if (HandOverDecision.canaryReplicaSet(view).isEmpty()) {
             return new Wait("canary " + view.terms().canaryName() + " to make its ReplicaSet", view.untilDeadline());
         }
         Deployment canary = view.canary().orElseThrow();
@@ -90,14 +90,14 @@ final class PromotionDecision {
                     .paused(true)
                     .writeLive("pause canary " + view.terms().canaryName() + " before the hand-over");
         }
-        if (!view.old().gone()) {
-            return last(view);
+        if (!view.oldPods().gone()) {
+            return awaitLastPods(view);
         }
         return DeploymentEdit.of(view.stable())
                 .label(ReleaseLabels.PHASE, ReleasePhase.PROMOTE.label())
                 .label(ReleaseLabels.STEP, FinishStep.HANDOVER.label())
                 .paused(true)
-                .says(ReleaseEvent.Kind.HANDOVER)
+                .eventKind(ReleaseEvent.Kind.HANDOVER)
                 .writeLive(Message.of(
                         "status.hand-over",
                         "pause {0} for the hand-over",

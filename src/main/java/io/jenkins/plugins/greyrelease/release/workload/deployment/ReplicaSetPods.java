@@ -27,15 +27,18 @@ final class ReplicaSetPods {
     /**
      * Counts pods from the status of the ReplicaSets.
      *
-     * @param fresh the template of the new version
+     * @param newTemplate the template of the new version
      */
-    static PodCounts count(List<ReplicaSet> sets, Optional<PodTemplateSpec> fresh) {
+    static PodCounts count(List<ReplicaSet> sets, Optional<PodTemplateSpec> newTemplate) {
         int[] pods = new int[2];
         int[] ready = new int[2];
         for (ReplicaSet set : sets) {
             PodTemplateSpec template = set.getSpec().getTemplate();
-            int side =
-                    fresh.filter(wanted -> TemplateHash.same(template, wanted)).isPresent() ? 1 : 0;
+            int side = newTemplate
+                            .filter(wanted -> TemplateHash.same(template, wanted))
+                            .isPresent()
+                    ? 1
+                    : 0;
             ReplicaSetStatus status = set.getStatus() == null ? new ReplicaSetStatus() : set.getStatus();
             pods[side] += Objects.requireNonNullElse(status.getReplicas(), 0);
             ready[side] += Objects.requireNonNullElse(status.getReadyReplicas(), 0);
@@ -44,15 +47,15 @@ final class ReplicaSetPods {
     }
 
     /** Counts the pods of a snapshot. {@code terms} determines which template is the new one. */
-    static PodCounts count(AppSnapshot seen, RolloutTerms terms) {
+    static PodCounts count(AppSnapshot snapshot, RolloutTerms terms) {
         Map<String, ReplicaSet> sets = new TreeMap<>();
-        Deployments.replicaSets(seen.revisions())
+        Deployments.replicaSets(snapshot.revisions())
                 .forEach(set -> sets.put(set.getMetadata().getUid(), set));
         Set<String> target = new TreeSet<>();
         Set<String> owners = new TreeSet<>();
         int[] pods = new int[2];
         int[] ready = new int[2];
-        for (Pod pod : seen.pods()) {
+        for (Pod pod : snapshot.pods()) {
             String owner = Workloads.controller(pod.getMetadata())
                     .map(reference -> reference.getUid())
                     .orElse("");

@@ -24,7 +24,7 @@ import java.util.TreeMap;
 /** The ReplicaSet writes that a hand-over needs. Each is confirmed against a live read before it is sent. */
 public final class ReplicaSetWrites {
     /** The value of the selector's labels on a parked ReplicaSet. No Deployment selects this value. */
-    private static final String ASIDE = "grey-release-parked";
+    private static final String PARKED_VALUE = "grey-release-parked";
 
     private ReplicaSetWrites() {}
 
@@ -50,19 +50,22 @@ public final class ReplicaSetWrites {
         Map<String, String> labels = set.getMetadata().getLabels() == null
                 ? Map.of()
                 : set.getMetadata().getLabels();
-        Map<String, String> aside = new TreeMap<>(labels);
-        Optional.ofNullable(selector.getMatchLabels()).orElse(Map.of()).keySet().forEach(key -> aside.put(key, ASIDE));
+        Map<String, String> parkedLabels = new TreeMap<>(labels);
+        Optional.ofNullable(selector.getMatchLabels())
+                .orElse(Map.of())
+                .keySet()
+                .forEach(key -> parkedLabels.put(key, PARKED_VALUE));
         for (LabelSelectorRequirement each :
                 Optional.ofNullable(selector.getMatchExpressions()).orElse(List.of())) {
             if (each.getOperator().equals("In")) {
-                aside.put(each.getKey(), ASIDE);
+                parkedLabels.put(each.getKey(), PARKED_VALUE);
             } else if (each.getOperator().equals("Exists")) {
-                aside.remove(each.getKey());
+                parkedLabels.remove(each.getKey());
             }
         }
         return new ReplicaSetBuilder(set)
                 .editMetadata()
-                .withLabels(aside)
+                .withLabels(parkedLabels)
                 .addToAnnotations(ReleaseLabels.PARKED, write(new TreeMap<>(labels)))
                 .endMetadata()
                 .build();
@@ -72,20 +75,20 @@ public final class ReplicaSetWrites {
         Map<String, String> labels =
                 new TreeMap<>(Optional.ofNullable(set.getMetadata().getLabels()).orElse(Map.of()));
         labels.putAll(read(Workloads.annotation(set, ReleaseLabels.PARKED).orElse("{}"), set));
-        ReplicaSet back = new ReplicaSetBuilder(set)
+        ReplicaSet restored = new ReplicaSetBuilder(set)
                 .editMetadata()
                 .withLabels(labels)
                 .removeFromAnnotations(ReleaseLabels.PARKED)
                 .endMetadata()
                 .build();
-        return update(set, back, "put replicaset/" + name(set) + " back into history");
+        return update(set, restored, "put replicaset/" + name(set) + " back into history");
     }
 
     /**
      * Transfers ownership to another Deployment in one write, for clusters whose garbage collector does not orphan the
      * ReplicaSet.
      */
-    public static RolloutAction.Write give(ReplicaSet set, Deployment owner) {
+    public static RolloutAction.Write transfer(ReplicaSet set, Deployment owner) {
         OwnerReference reference = new OwnerReferenceBuilder()
                 .withApiVersion("apps/v1")
                 .withKind("Deployment")
@@ -101,7 +104,7 @@ public final class ReplicaSetWrites {
         return update(set, given, "give replicaset/" + name(set) + " to deployment/" + reference.getName());
     }
 
-    public static RolloutAction.Write scale(ReplicaSet set, int replicas, String because) {
+    public static RolloutAction.Write scale(ReplicaSet set, int replicas, String reason) {
         ReplicaSet scaled = new ReplicaSetBuilder(set)
                 .editSpec()
                 .withReplicas(replicas)
@@ -111,24 +114,24 @@ public final class ReplicaSetWrites {
                 set,
                 scaled,
                 "scale replicaset/" + name(set) + " from " + Workloads.replicas(set) + " to " + replicas + ": "
-                        + because);
+                        + reason);
     }
 
-    public static RolloutAction.Write delete(ReplicaSet set, String because) {
-        DeleteOptions exactly = DeleteOptions.of(
+    public static RolloutAction.Write delete(ReplicaSet set, String reason) {
+        DeleteOptions options = DeleteOptions.of(
                         Propagation.BACKGROUND, set.getMetadata().getUid())
                 .at(set.getMetadata().getResourceVersion());
         return new RolloutAction.Delete<>(
                 Kind.REPLICA_SET,
                 set.getMetadata().getNamespace(),
                 name(set),
-                exactly,
-                "delete replicaset/" + name(set) + ": " + because,
+                options,
+                "delete replicaset/" + name(set) + ": " + reason,
                 true);
     }
 
-    private static RolloutAction.Write update(ReplicaSet seen, ReplicaSet wanted, String why) {
-        return new RolloutAction.Update<>(Kind.REPLICA_SET, seen, wanted, why, true);
+    private static RolloutAction.Write update(ReplicaSet current, ReplicaSet desired, String reason) {
+        return new RolloutAction.Update<>(Kind.REPLICA_SET, current, desired, reason, true);
     }
 
     private static String name(ReplicaSet set) {

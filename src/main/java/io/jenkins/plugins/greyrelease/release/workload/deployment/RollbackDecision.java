@@ -26,22 +26,22 @@ import java.util.Optional;
  */
 final class RollbackDecision {
     /** How long to wait for the garbage collector before the release deletes the ReplicaSet itself. */
-    static final Duration COLLECTION = Duration.ofSeconds(60);
+    static final Duration GC_TIMEOUT = Duration.ofSeconds(60);
 
     /** How long the stable Deployment may lack pods before unready canary pods are removed to free resources. */
-    static final Duration MAKES_WAY = Duration.ofSeconds(30);
+    static final Duration UNREADY_CANARY_TIMEOUT = Duration.ofSeconds(30);
 
     private RollbackDecision() {}
 
     /** The next action towards the old template. */
     static RolloutAction next(DeploymentView view) {
-        Optional<RolloutAction> begun = begin(view, phase(view));
-        if (begun.isPresent()) {
-            return begun.get();
+        Optional<RolloutAction> started = start(view, phase(view));
+        if (started.isPresent()) {
+            return started.get();
         }
         return exchange(view)
                 .or(() -> leftovers(view))
-                .or(() -> whole(view))
+                .or(() -> awaitStable(view))
                 .orElseGet(() -> CleanupDecision.next(view));
     }
 
@@ -52,7 +52,7 @@ final class RollbackDecision {
                 : ReleasePhase.BACK;
     }
 
-    private static Optional<RolloutAction> begin(DeploymentView view, ReleasePhase phase) {
+    private static Optional<RolloutAction> start(DeploymentView view, ReleasePhase phase) {
         int up = stableUp(view);
         boolean marked = view.phaseIs(phase);
         if (marked && up == 0) {
@@ -78,8 +78,8 @@ final class RollbackDecision {
      */
     private static int stableUp(DeploymentView view) {
         int missing = Math.max(0, view.desired() - view.stableSpec());
-        boolean isShort = view.old().available() + view.fresh().available() < view.floor();
-        return isShort || !view.canaryLives()
+        boolean isShort = view.oldPods().available() + view.newPods().available() < view.floor();
+        return isShort || !view.hasLiveCanary()
                 ? missing
                 : ScaleSteps.up(view.stableSpec(), view.desired(), view.canarySpec(), view.ceiling());
     }
@@ -93,26 +93,26 @@ final class RollbackDecision {
             return Optional.empty();
         }
         Deployment canary = view.canary().get();
-        if (!view.canaryLives()) {
+        if (!view.hasLiveCanary()) {
             return Optional.of(new Wait("canary " + view.terms().canaryName() + " to be gone", Duration.ZERO));
         }
         if (view.canarySpec() > 0) {
             return Optional.of(shrink(view, canary, 0));
         }
-        if (!view.fresh().gone()) {
+        if (!view.newPods().gone()) {
             return Optional.of(new Wait(
-                    "the last " + CountText.of(view.fresh().active(), "pod") + " of canary "
+                    "the last " + CountText.of(view.newPods().active(), "pod") + " of canary "
                             + view.terms().canaryName() + " to go",
                     Duration.ZERO));
         }
-        DeleteOptions exactly = DeleteOptions.of(
+        DeleteOptions options = DeleteOptions.of(
                         Propagation.BACKGROUND, canary.getMetadata().getUid())
                 .at(canary.getMetadata().getResourceVersion());
         return Optional.of(new RolloutAction.Delete<>(
                 Kind.DEPLOYMENT,
                 view.terms().namespace(),
                 view.terms().canaryName(),
-                exactly,
+                options,
                 "delete canary " + view.terms().canaryName() + ": its ReplicaSets are at 0",
                 true));
     }
@@ -121,7 +121,8 @@ final class RollbackDecision {
     static RolloutAction shrink(DeploymentView view, Deployment canary, int target) {
         int current = view.canarySpec();
         int down = Math.max(
-                ScaleSteps.down(current, target, view.oldCertain(), view.keeps()), inTheWay(view, current - target));
+                ScaleSteps.down(current, target, view.oldCertain(), view.podsToKeep()),
+                blockingPods(view, current - target));
         if (down > 0) {
             return DeploymentEdit.of(canary)
                     .replicas(current - down)
@@ -131,18 +132,18 @@ final class RollbackDecision {
         if (view.untilDeadline().compareTo(Duration.ZERO) <= 0) {
             return new Stop(
                     "stuck",
-                    "stable " + view.terms().app() + " has " + view.old().available() + " of "
+                    "stable " + view.terms().app() + " has " + view.oldPods().available() + " of "
                             + CountText.of(view.desired(), "pod") + " serving, so canary "
                             + view.terms().canaryName()
                             + " cannot shrink: "
-                            + CanaryHealth.reason(view.old()).orElse("its pods give no reason")
+                            + CanaryHealth.reason(view.oldPods()).orElse("its pods give no reason")
                             + ". Make room for them; the release goes on by itself");
         }
-        Duration untilWay = MAKES_WAY.minus(view.idle());
-        boolean sooner = view.fresh().idle(current) > 0 && !untilWay.isNegative() && !untilWay.isZero();
+        Duration untilRemoval = UNREADY_CANARY_TIMEOUT.minus(view.idle());
+        boolean sooner = view.newPods().idle(current) > 0 && !untilRemoval.isNegative() && !untilRemoval.isZero();
         return new Wait(
-                toServe(view, DrainReservation.words(view)),
-                sooner && untilWay.compareTo(view.untilDeadline()) < 0 ? untilWay : view.untilDeadline());
+                toServe(view, DrainReservation.describe(view)),
+                sooner && untilRemoval.compareTo(view.untilDeadline()) < 0 ? untilRemoval : view.untilDeadline());
     }
 
     /**
@@ -150,15 +151,16 @@ final class RollbackDecision {
      * They are removed once the stable Deployment has lacked pods for a while, because otherwise neither version would
      * ever become ready. A running pod may soon be ready, so it is kept until the deadline.
      */
-    private static int inTheWay(DeploymentView view, int atMost) {
-        boolean stuck = view.old().ready() < view.stableSpec() && view.idle().compareTo(MAKES_WAY) >= 0;
+    private static int blockingPods(DeploymentView view, int atMost) {
+        boolean stuck =
+                view.oldPods().ready() < view.stableSpec() && view.idle().compareTo(UNREADY_CANARY_TIMEOUT) >= 0;
         boolean late = view.untilDeadline().compareTo(Duration.ZERO) <= 0;
         int starting = late
                 ? 0
-                : (int) view.fresh().pods().stream()
+                : (int) view.newPods().pods().stream()
                         .filter(pod -> !PodState.ready(pod) && PodState.runs(pod))
                         .count();
-        return stuck ? Math.max(0, Math.min(atMost, view.fresh().idle(view.canarySpec()) - starting)) : 0;
+        return stuck ? Math.max(0, Math.min(atMost, view.newPods().idle(view.canarySpec()) - starting)) : 0;
     }
 
     /**
@@ -170,12 +172,12 @@ final class RollbackDecision {
         if (parked.isPresent()) {
             return parked;
         }
-        Optional<ReplicaSet> left = view.fresh().sets().stream()
+        Optional<ReplicaSet> left = view.newPods().sets().stream()
                 .filter(rs -> rs.getMetadata().getDeletionTimestamp() == null)
                 .filter(rs -> !Workloads.owns(view.stable(), rs))
                 .findFirst();
-        return left.map(set -> view.idle().compareTo(COLLECTION) < 0
-                ? new Wait(Workloads.named(set) + " to be collected", COLLECTION.minus(view.idle()))
+        return left.map(set -> view.idle().compareTo(GC_TIMEOUT) < 0
+                ? new Wait(Workloads.named(set) + " to be collected", GC_TIMEOUT.minus(view.idle()))
                 : ReplicaSetWrites.delete(set, "its Deployment is gone and nobody collected it"));
     }
 
@@ -184,19 +186,19 @@ final class RollbackDecision {
      * deployment controller prefers the older of the two and would recreate all pods in it.
      */
     private static Optional<RolloutAction> replaced(DeploymentView view) {
-        List<ReplicaSet> running = view.old().sets().stream()
+        List<ReplicaSet> running = view.oldPods().sets().stream()
                 .filter(set -> !Workloads.isParked(set) && Workloads.replicas(set) > 0)
                 .toList();
-        return view.old().sets().stream()
+        return view.oldPods().sets().stream()
                 .filter(set -> Workloads.isParked(set) && Workloads.replicas(set) == 0)
                 .filter(set -> set.getMetadata().getDeletionTimestamp() == null)
-                .filter(set -> HandOverDecision.hasTwin(running, set))
+                .filter(set -> HandOverDecision.hasDuplicate(running, set))
                 .findFirst()
                 .map(set -> ReplicaSetWrites.delete(set, "stable has made another one of the same template"));
     }
 
-    private static Optional<RolloutAction> whole(DeploymentView view) {
-        boolean serves = view.old().available() >= Math.min(view.floor(), view.stableSpec());
+    private static Optional<RolloutAction> awaitStable(DeploymentView view) {
+        boolean serves = view.oldPods().available() >= Math.min(view.floor(), view.stableSpec());
         if (serves || view.untilDeadline().compareTo(Duration.ZERO) <= 0) {
             // After the deadline the release ends anyway. The stable Deployment requests all its pods, and the release
             // can do nothing more to make them available.
@@ -210,7 +212,7 @@ final class RollbackDecision {
                 "status.stable-to-serve",
                 "stable {0} to serve: {1} of {2}{3}",
                 view.terms().app(),
-                view.old().available(),
+                view.oldPods().available(),
                 view.desired(),
                 remark);
     }

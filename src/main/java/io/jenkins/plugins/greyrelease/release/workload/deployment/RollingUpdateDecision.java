@@ -20,19 +20,19 @@ final class RollingUpdateDecision {
         if (view.goal() instanceof RolloutGoal.Still) {
             return CapacityDecision.restore(view).orElse(new Wait("the release to be resumed", Duration.ZERO));
         }
-        return DrainReservation.stale(view)
+        return DrainReservation.removeIfStale(view)
                 .or(() -> ExternalEditDecision.absorbScale(view))
-                .or(() -> dress(view))
+                .or(() -> writeTemplate(view))
                 .or(() -> grow(view))
-                .or(() -> view.canaryLives() ? RollbackDecision.exchange(view) : shrinkOrphan(view))
-                .or(() -> serves(view))
+                .or(() -> view.hasLiveCanary() ? RollbackDecision.exchange(view) : shrinkOrphan(view))
+                .or(() -> awaitAvailable(view))
                 .or(() -> AdoptionDecision.unpark(view))
-                .orElseGet(() -> AdoptionDecision.wake(view));
+                .orElseGet(() -> AdoptionDecision.resumeStable(view));
     }
 
     /** Writes the new template to the stable Deployment and resumes it, still without pods. */
-    private static Optional<RolloutAction> dress(DeploymentView view) {
-        if (!view.dressed()) {
+    private static Optional<RolloutAction> writeTemplate(DeploymentView view) {
+        if (!view.hasNewTemplate()) {
             return Optional.of(DeploymentEdit.of(view.stable())
                     .template(
                             view.terms().template(), view.stable().getMetadata().getGeneration())
@@ -48,8 +48,8 @@ final class RollingUpdateDecision {
 
     private static Optional<RolloutAction> grow(DeploymentView view) {
         int missing = view.desired() - view.stableSpec();
-        boolean isShort = view.old().available() + view.fresh().available() < view.floor();
-        int up = isShort || !view.canaryLives()
+        boolean isShort = view.oldPods().available() + view.newPods().available() < view.floor();
+        int up = isShort || !view.hasLiveCanary()
                 ? Math.max(0, missing)
                 : ScaleSteps.up(view.stableSpec(), view.desired(), view.canarySpec(), view.ceiling());
         if (up == 0) {
@@ -66,29 +66,29 @@ final class RollingUpdateDecision {
      * not orphan the ReplicaSet.
      */
     private static Optional<RolloutAction> shrinkOrphan(DeploymentView view) {
-        Optional<ReplicaSet> left = view.fresh().sets().stream()
+        Optional<ReplicaSet> left = view.newPods().sets().stream()
                 .filter(rs -> !Workloads.owns(view.stable(), rs))
                 .filter(rs -> rs.getMetadata().getDeletionTimestamp() == null)
                 .findFirst();
         return left.map(set -> {
             int current = Workloads.replicas(set);
-            int down = ScaleSteps.down(current, 0, view.oldCertain(), view.keeps());
+            int down = ScaleSteps.down(current, 0, view.oldCertain(), view.podsToKeep());
             if (down > 0) {
                 return ReplicaSetWrites.scale(set, current - down, "stable serves instead");
             }
-            return current == 0 && view.fresh().gone()
+            return current == 0 && view.newPods().gone()
                     ? ReplicaSetWrites.delete(set, "stable has its own of the same template")
                     : new Wait("stable " + view.terms().app() + " to serve on the new template", Duration.ZERO);
         });
     }
 
-    private static Optional<RolloutAction> serves(DeploymentView view) {
-        if (view.old().available() + view.fresh().available() >= view.floor()) {
+    private static Optional<RolloutAction> awaitAvailable(DeploymentView view) {
+        if (view.oldPods().available() + view.newPods().available() >= view.floor()) {
             return Optional.empty();
         }
         return Optional.of(new Wait(
                 "stable " + view.terms().app() + " to serve on the new template: "
-                        + view.old().available() + " of " + view.desired(),
+                        + view.oldPods().available() + " of " + view.desired(),
                 Duration.ZERO));
     }
 }

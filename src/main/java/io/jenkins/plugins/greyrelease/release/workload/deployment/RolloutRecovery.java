@@ -51,12 +51,13 @@ final class RolloutRecovery {
     }
 
     /** Reads a cluster whose stable Deployment has a release's labels. */
-    public CompletableFuture<RolloutContext> underWay(Deployment stable) {
+    public CompletableFuture<RolloutContext> inProgress(Deployment stable) {
         PreflightReader reader = new PreflightReader(cluster, spec.namespace());
         String canaryName = spec.app() + "-" + Workloads.label(stable, ReleaseLabels.RELEASE);
         return reader.read(stable)
                 .thenCombine(
-                        reader.find(Kind.DEPLOYMENT, canaryName), (facts, canary) -> templates(facts, canary, stable))
+                        reader.find(Kind.DEPLOYMENT, canaryName),
+                        (objects, canary) -> templates(objects, canary, stable))
                 .thenCompose(all -> all);
     }
 
@@ -65,51 +66,53 @@ final class RolloutRecovery {
      * or was not needed.
      */
     public CompletableFuture<RolloutContext> ended(Deployment stable, boolean byThisRelease) {
-        return new PreflightReader(cluster, spec.namespace()).read(stable).thenApply(facts -> {
-            Autoscalers autoscalers = PreflightRules.autoscalers(facts);
+        return new PreflightReader(cluster, spec.namespace()).read(stable).thenApply(objects -> {
+            Autoscalers autoscalers = PreflightRules.autoscalers(objects);
             Limits limits = DeploymentLimits.of(spec, stable, autoscalers);
             Optional<PodTemplateSpec> before = NewTemplate.of(
-                    new ReleaseSpec.Change.Earlier(Optional.empty()), stable, facts.revisions(), new Problems());
+                    new ReleaseSpec.Change.Earlier(Optional.empty()), stable, objects.revisions(), new Problems());
             UnappliedFields notApplied = UnappliedFields.of(spec.change(), stable, limits.desired(), autoscalers);
             return RolloutContext.finished(member, stable, before, limits, !byThisRelease, notApplied);
         });
     }
 
     private CompletableFuture<RolloutContext> templates(
-            PreflightObjects facts, Optional<Deployment> canary, Deployment stable) {
+            PreflightObjects objects, Optional<Deployment> canary, Deployment stable) {
         List<PodTemplateSpec> known = new ArrayList<>();
         canary.ifPresent(c -> known.add(c.getSpec().getTemplate()));
         known.add(stable.getSpec().getTemplate());
-        facts.replicaSets()
+        objects.replicaSets()
                 .forEach(rs -> known.add(TemplateHash.withoutHash(rs.getSpec().getTemplate())));
         boolean revert = REVERT.equals(Workloads.label(stable, ReleaseLabels.MODE));
         Optional<PodTemplateSpec> target = byHash(known, Workloads.label(stable, ReleaseLabels.TARGET));
         Optional<PodTemplateSpec> origin = byHash(known, Workloads.label(stable, ReleaseLabels.ORIGIN));
         if (revert || target.isPresent()) {
             return CompletableFuture.completedFuture(
-                    place(facts, canary, revert ? origin : target, revert ? target : origin));
+                    context(objects, canary, revert ? origin : target, revert ? target : origin));
         }
         // The app is locked but the canary does not exist yet, so the new template must come from the specification.
-        return asked(facts).thenApply(asked -> place(facts, canary, asked, origin));
+        return requestedTemplate(objects).thenApply(requested -> context(objects, canary, requested, origin));
     }
 
-    private CompletableFuture<Optional<PodTemplateSpec>> asked(PreflightObjects facts) {
-        Deployment stable = facts.stable();
+    private CompletableFuture<Optional<PodTemplateSpec>> requestedTemplate(PreflightObjects objects) {
+        Deployment stable = objects.stable();
         String target = Workloads.label(stable, ReleaseLabels.TARGET);
-        return RequestedTemplate.of(cluster, Kind.DEPLOYMENT, spec.change(), stable, facts.revisions(), new Problems())
+        return RequestedTemplate.of(
+                        cluster, Kind.DEPLOYMENT, spec.change(), stable, objects.revisions(), new Problems())
                 .thenCompose(wanted -> admitted(stable, wanted))
-                .thenCompose(fresh -> byHash(fresh.stream().toList(), target).isPresent()
-                        ? CompletableFuture.completedFuture(fresh)
-                        : admitted(stable, before(stable))
-                                .thenApply(other ->
-                                        byHash(other.stream().toList(), target).or(() -> fresh)));
+                .thenCompose(newTemplate ->
+                        byHash(newTemplate.stream().toList(), target).isPresent()
+                                ? CompletableFuture.completedFuture(newTemplate)
+                                : admitted(stable, format1Template(stable)).thenApply(other -> byHash(
+                                                other.stream().toList(), target)
+                                        .or(() -> newTemplate)));
     }
 
     /**
      * Computes the new template as format 1 did, so that format 1 releases can resume: a manifest replaces the whole
      * template, and a new image applies to only one container.
      */
-    private Optional<PodTemplateSpec> before(Deployment stable) {
+    private Optional<PodTemplateSpec> format1Template(Deployment stable) {
         if (spec.change() instanceof ReleaseSpec.Change.Manifest manifest) {
             return Optional.of(manifest.template());
         }
@@ -127,16 +130,16 @@ final class RolloutRecovery {
                         stable,
                         WorkloadFields.withTemplate(stable, wanted.get()),
                         WriteOptions.DRY_RUN)
-                .thenApply(answer -> Optional.of(answer.getSpec().getTemplate()));
+                .thenApply(response -> Optional.of(response.getSpec().getTemplate()));
     }
 
-    private RolloutContext place(
-            PreflightObjects facts,
+    private RolloutContext context(
+            PreflightObjects objects,
             Optional<Deployment> canary,
-            Optional<PodTemplateSpec> fresh,
-            Optional<PodTemplateSpec> old) {
-        Deployment stable = facts.stable();
-        Autoscalers autoscalers = PreflightRules.autoscalers(facts);
+            Optional<PodTemplateSpec> newTemplate,
+            Optional<PodTemplateSpec> oldTemplate) {
+        Deployment stable = objects.stable();
+        Autoscalers autoscalers = PreflightRules.autoscalers(objects);
         Limits limits = DeploymentLimits.of(spec, stable, autoscalers);
         int desired = Workloads.desired(stable, canary);
         int batch = canary.map(c -> Workloads.number(c, ReleaseLabels.BATCH, 0)).orElse(0);
@@ -146,16 +149,16 @@ final class RolloutRecovery {
         RolloutProgress progress =
                 RolloutProgress.resumed(cluster.name(), stage(phase, revert, reached), desired, batch);
         List<ReplicaSet> sets = Stream.concat(Stream.of(stable), canary.stream())
-                .flatMap(owner -> PreflightObjects.owned(owner, facts.replicaSets()).stream())
+                .flatMap(owner -> PreflightObjects.owned(owner, objects.replicaSets()).stream())
                 .toList();
         return new RolloutContext(
                 member,
                 stable.getSpec().getSelector(),
-                fresh,
-                old,
-                limits.underWay(stable, desired),
-                phase == ReleasePhase.BACK_ALL ? progress.toldToReturn() : progress,
-                Optional.of(ReplicaSetPods.count(sets, fresh)),
+                newTemplate,
+                oldTemplate,
+                limits.inProgress(stable, desired),
+                phase == ReleasePhase.BACK_ALL ? progress.withRollbackLabelled() : progress,
+                Optional.of(ReplicaSetPods.count(sets, newTemplate)),
                 CheckProgress.read(stable, batch),
                 false,
                 PauseReason.read(Workloads.label(stable, ReleaseLabels.PAUSED)),
@@ -191,6 +194,6 @@ final class RolloutRecovery {
     }
 
     private static Optional<PodTemplateSpec> byHash(List<PodTemplateSpec> known, String hash) {
-        return known.stream().filter(t -> TemplateHash.is(hash, t)).findFirst();
+        return known.stream().filter(t -> TemplateHash.matches(hash, t)).findFirst();
     }
 }

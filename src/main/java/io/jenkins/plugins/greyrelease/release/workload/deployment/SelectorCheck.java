@@ -26,29 +26,29 @@ final class SelectorCheck {
         this.problems = problems;
     }
 
-    static void check(PreflightObjects facts, PodTemplateSpec template, Problems problems) {
-        Map<String, String> now =
-                new HashMap<>(AppObjects.podLabels(facts.stable().getSpec().getTemplate()));
-        facts.owned().stream()
+    static void check(PreflightObjects objects, PodTemplateSpec template, Problems problems) {
+        Map<String, String> stableLabels =
+                new HashMap<>(AppObjects.podLabels(objects.stable().getSpec().getTemplate()));
+        objects.owned().stream()
                 .filter(rs -> rs.getSpec().getReplicas() != null && rs.getSpec().getReplicas() > 0)
                 .findFirst()
                 .map(rs -> rs.getMetadata().getLabels().get(TemplateHash.POD_TEMPLATE_HASH))
-                .ifPresent(hash -> now.put(TemplateHash.POD_TEMPLATE_HASH, hash));
-        SelectorCheck traffic = new SelectorCheck(now, AppObjects.podLabels(template), problems);
-        facts.services().forEach(traffic::service);
-        facts.budgets()
+                .ifPresent(hash -> stableLabels.put(TemplateHash.POD_TEMPLATE_HASH, hash));
+        SelectorCheck traffic = new SelectorCheck(stableLabels, AppObjects.podLabels(template), problems);
+        objects.services().forEach(traffic::service);
+        objects.budgets()
                 .forEach(b -> traffic.selects(
                         "PodDisruptionBudget/" + b.getMetadata().getName(),
                         Selector.matches(b.getSpec().getSelector(), traffic.stable),
                         Selector.matches(b.getSpec().getSelector(), traffic.canary),
                         "they would be unprotected"));
-        facts.networkPolicies()
+        objects.networkPolicies()
                 .forEach(p -> traffic.selects(
                         "NetworkPolicy/" + p.getMetadata().getName(),
                         Selector.matches(p.getSpec().getPodSelector(), traffic.stable),
                         Selector.matches(p.getSpec().getPodSelector(), traffic.canary),
                         "their network would differ"));
-        facts.destinationRules().forEach(traffic::subsets);
+        objects.destinationRules().forEach(traffic::subsets);
     }
 
     private void service(Service service) {
@@ -82,9 +82,9 @@ final class SelectorCheck {
         }
     }
 
-    private void selects(String what, boolean stablePods, boolean canaryPods, String consequence) {
+    private void selects(String object, boolean stablePods, boolean canaryPods, String consequence) {
         if (stablePods && !canaryPods) {
-            problems.add(what + " selects the pods that run, but not the new ones: " + consequence
+            problems.add(object + " selects the pods that run, but not the new ones: " + consequence
                     + "; select by labels that both have");
         }
     }

@@ -90,10 +90,10 @@ public record VersionPods(List<ReplicaSet> sets, List<Pod> pods, int spec, int r
      * How many replicas can be removed without losing a ready pod. A ReplicaSet first drops pods that it has not
      * created yet, then deletes unready ones. Example: with 4 requested, 3 existing and 2 ready, the result is 2.
      *
-     * @param asked the replicas of this version's Deployment
+     * @param requested the replicas of this version's Deployment
      */
-    public int idle(int asked) {
-        return Math.max(0, asked - ready);
+    public int idle(int requested) {
+        return Math.max(0, requested - ready);
     }
 
     /**

@@ -18,7 +18,7 @@ class CanaryDeploymentTest {
 
     private static Deployment canary(World world) {
         RolloutTerms terms = Run.terms("cart:v2", 1, 0);
-        return CanaryDeployment.build(DeploymentView.of(world.seen(terms), new RolloutGoal.Grow(1, 1), terms));
+        return CanaryDeployment.build(DeploymentView.of(world.snapshot(terms), new RolloutGoal.Grow(1, 1), terms));
     }
 
     @Test
@@ -44,17 +44,17 @@ class CanaryDeploymentTest {
     }
 
     @Test
-    void waitsAsLongAsWasAgreedUntilAPodCounts() {
+    void usesTheReleasesMinReadySeconds() {
         World world = World.of(3, "cart:v1");
         RolloutTerms t = Run.terms("cart:v2", 1, 0);
         RolloutTerms terms = new TermsLike(t).minReady(Duration.ofSeconds(45)).build();
         Deployment canary =
-                CanaryDeployment.build(DeploymentView.of(world.seen(terms), new RolloutGoal.Grow(1, 1), terms));
+                CanaryDeployment.build(DeploymentView.of(world.snapshot(terms), new RolloutGoal.Grow(1, 1), terms));
         assertThat(canary.getSpec().getMinReadySeconds()).isEqualTo(45);
     }
 
     @Test
-    void leavesBehindWhatMakesOtherControllersTakeItForTheirs() {
+    void omitsOwnershipMetadataOfOtherControllers() {
         World world = World.of(3, "cart:v1");
         world.edit("cart", d -> d.editMetadata()
                 .addToLabels(Map.of(

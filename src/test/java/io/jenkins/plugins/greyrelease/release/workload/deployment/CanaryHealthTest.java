@@ -50,7 +50,7 @@ class CanaryHealthTest {
     }
 
     @Test
-    void onlyRestartsThatTellAgainstItsVersionCount() {
+    void sidecarAndResizeRestartsAreNotFailures() {
         ContainerStatusBuilder twice = running("2026-01-05T08:00:03Z").withRestartCount(2);
         Pod pod = new PodBuilder(with(pod("True", "2026-01-05T08:00:00Z"), twice))
                 .editStatus()
@@ -84,7 +84,7 @@ class CanaryHealthTest {
     }
 
     @Test
-    void aPodOnALostNodeOrBeingEvictedIsNotToBlame() {
+    void aPodOnALostNodeOrBeingEvictedIsNotAFailure() {
         Pod evicted = with(pod("False", "2026-01-05T08:05:00Z"), running("2026-01-05T08:00:03Z"))
                 .edit()
                 .editStatus()
@@ -105,7 +105,7 @@ class CanaryHealthTest {
     }
 
     @Test
-    void anImageThatCannotBePulledIsNamedInTheClustersWords() {
+    void anImagePullErrorIsReportedWithTheKubeletsMessage() {
         Pod pod = with(
                 pod("False", "2026-01-05T08:00:00Z"),
                 new ContainerStatusBuilder()
@@ -120,7 +120,7 @@ class CanaryHealthTest {
     }
 
     @Test
-    void aCrashIsNamedWithItsExitCode() {
+    void aCrashIsReportedWithItsExitCode() {
         Pod pod = with(
                 pod("False", "2026-01-05T08:00:00Z"),
                 new ContainerStatusBuilder()
@@ -140,7 +140,7 @@ class CanaryHealthTest {
     }
 
     @Test
-    void aPodWithoutANodeSaysWhatTheSchedulerSays() {
+    void anUnschedulablePodIsReportedWithTheSchedulersMessage() {
         Pod pod = pod("False", "2026-01-05T08:00:00Z")
                 .editStatus()
                 .addNewCondition()
@@ -155,7 +155,7 @@ class CanaryHealthTest {
     }
 
     @Test
-    void aFailingProbeIsToldFromAStart() {
+    void aFailingProbeIsDistinguishedFromASlowStart() {
         assertThat(PodTrouble.of(with(pod("False", "2026-01-05T08:00:00Z"), running("2026-01-05T08:00:03Z"))))
                 .contains("runs, but its readiness probe fails (server)");
         assertThat(PodTrouble.of(with(
@@ -167,12 +167,12 @@ class CanaryHealthTest {
                                 .withReason("ContainerCreating")
                                 .endWaiting()
                                 .endState())))
-                .hasValueSatisfying(
-                        why -> assertThat(why).startsWith("still starting").contains("volumes"));
+                .hasValueSatisfying(reason ->
+                        assertThat(reason).startsWith("still starting").contains("volumes"));
     }
 
     @Test
-    void aQuotaIsNamedByTheReplicaSet() {
+    void aQuotaErrorIsReportedFromTheReplicaSetCondition() {
         ReplicaSet set = new ReplicaSetBuilder()
                 .withNewMetadata()
                 .withName("cart-x7f2-5d8f")
@@ -189,15 +189,15 @@ class CanaryHealthTest {
                 .endCondition()
                 .endStatus()
                 .build();
-        VersionPods side = VersionPods.of(List.of(set), List.of(), Optional.empty());
-        assertThat(CanaryHealth.reason(side))
+        VersionPods versionPods = VersionPods.of(List.of(set), List.of(), Optional.empty());
+        assertThat(CanaryHealth.reason(versionPods))
                 .contains("replicaset/cart-x7f2-5d8f cannot make pods: exceeded quota: pods=10");
     }
 
     @Test
     void podsThatAreBeingDeletedOrHaveEndedNeverCount() {
         Pod ready = pod("True", "2026-01-05T08:00:00Z").build();
-        Pod going = new PodBuilder(ready)
+        Pod terminating = new PodBuilder(ready)
                 .editMetadata()
                 .withDeletionTimestamp("2026-01-05T08:10:00Z")
                 .endMetadata()
@@ -207,10 +207,10 @@ class CanaryHealthTest {
                 .withPhase("Failed")
                 .endStatus()
                 .build();
-        VersionPods side = VersionPods.of(List.of(), List.of(ready, going, ended), Optional.empty());
-        assertThat(side.active()).isEqualTo(1);
-        assertThat(side.ready()).isEqualTo(1);
-        assertThat(side.available())
+        VersionPods versionPods = VersionPods.of(List.of(), List.of(ready, terminating, ended), Optional.empty());
+        assertThat(versionPods.active()).isEqualTo(1);
+        assertThat(versionPods.ready()).isEqualTo(1);
+        assertThat(versionPods.available())
                 .as("no ReplicaSet says that it is ready long enough")
                 .isZero();
     }

@@ -37,7 +37,7 @@ class DryRunWritesTest {
     }
 
     @Test
-    void aPolicyThatWritesTheDeploymentsNameIntoTheTemplateIsNamedWithAWayOut() {
+    void aPolicyThatMutatesTheCanaryDifferentlyIsReportedWithAFix() {
         assertThat(problems(written -> written instanceof Deployment deployment
                         ? new DeploymentBuilder(deployment)
                                 .editSpec()
@@ -56,7 +56,7 @@ class DryRunWritesTest {
     }
 
     @Test
-    void aPolicyThatDemandsALabelOfEveryWorkloadIsKeptByParkedReplicaSets() {
+    void parkedReplicaSetsSatisfyARequiredLabelPolicy() {
         assertThat(problems(written -> {
                     if (!written.getMetadata().getLabels().containsKey("app")) {
                         throw denied();
@@ -67,7 +67,7 @@ class DryRunWritesTest {
     }
 
     @Test
-    void aPolicyThatForbidsTheHandOverIsNamed() {
+    void aPolicyThatForbidsTheHandOverIsReported() {
         assertThat(problems(written -> {
                     if (!Map.of("app", "cart").entrySet().stream().allMatch(each -> each.getValue()
                             .equals(written.getMetadata().getLabels().get(each.getKey())))) {
@@ -104,14 +104,14 @@ class DryRunWritesTest {
                 Timing.DEFAULT,
                 FailurePolicy.DEFAULT,
                 TrafficPolicy.DEFAULT);
-        var asked = new DryRunWrites(under(policy, rig.ports.get(CLUSTER)))
+        var future = new DryRunWrites(withPolicy(policy, rig.ports.get(CLUSTER)))
                 .problems(stable, terms, 3, rig.servers.get(CLUSTER).list(Kind.REPLICA_SET, Rig.NS, null));
-        rig.until(asked::isDone);
-        return asked.join();
+        rig.until(future::isDone);
+        return future.join();
     }
 
     /** Wraps the cluster with an admission policy that can mutate or reject every write. */
-    private static Cluster under(UnaryOperator<HasMetadata> policy, Cluster cluster) {
+    private static Cluster withPolicy(UnaryOperator<HasMetadata> policy, Cluster cluster) {
         return (Cluster) Proxy.newProxyInstance(
                 Cluster.class.getClassLoader(), new Class<?>[] {Cluster.class}, (proxy, method, arguments) -> {
                     try {

@@ -30,7 +30,7 @@ class ExternalEditDecisionTest {
         return run;
     }
 
-    private static RolloutAction.Stop stops(Run run, RolloutGoal goal, String code) {
+    private static RolloutAction.Stop assertStops(Run run, RolloutGoal goal, String code) {
         RolloutAction end = run.drive(goal);
         assertThat(end).isInstanceOf(RolloutAction.Stop.class);
         RolloutAction.Stop stop = (RolloutAction.Stop) end;
@@ -40,17 +40,17 @@ class ExternalEditDecisionTest {
         return stop;
     }
 
-    private static void goesBack(Run run, String image, int pods) {
+    private static void assertRollsBack(Run run, String image, int pods) {
         String uid = run.world.stable().getMetadata().getUid();
         assertThat(run.reach(new RolloutGoal.Back(false)).end()).isEqualTo(End.OLD);
         RolloutDecisionTest.assertEnded(run.world, image, pods, uid);
     }
 
     @Test
-    void aPauseByTheOwnerStopsUntilItIsResumed() {
+    void anExternalPauseStopsTheReleaseUntilItIsResumed() {
         Run run = inBatch();
         run.world.edit("cart", d -> d.editSpec().withPaused(true).endSpec());
-        assertThat(stops(run, NEXT, "paused").why())
+        assertThat(assertStops(run, NEXT, "paused").why())
                 .contains("kubectl rollout resume")
                 .contains("roll back");
         run.world.edit("cart", d -> d.editSpec().withPaused(null).endSpec());
@@ -58,52 +58,52 @@ class ExternalEditDecisionTest {
     }
 
     @Test
-    void anotherNumberOfCanaryPodsStopsUntilItIsPutRight() {
+    void scalingTheCanaryStopsTheReleaseUntilItIsScaledBack() {
         Run run = inBatch();
         run.world.edit("cart-x7f2", d -> d.editSpec().withReplicas(7).endSpec());
-        assertThat(stops(run, NEXT, "canary-scaled").why()).contains("from 4 to 7");
+        assertThat(assertStops(run, NEXT, "canary-scaled").why()).contains("from 4 to 7");
         run.world.edit("cart-x7f2", d -> d.editSpec().withReplicas(4).endSpec());
         run.reach(NEXT);
     }
 
     @Test
-    void aCanaryScaledToNothingIsMadeUpForByStableFirst() {
+    void stableIsScaledUpFirstWhenTheCanaryIsScaledToZero() {
         Run run = inBatch();
         run.world.edit("cart-x7f2", d -> d.editSpec().withReplicas(0).endSpec());
         run.world.settle();
-        stops(run, NEXT, "canary-scaled");
+        assertStops(run, NEXT, "canary-scaled");
         assertThat(Workloads.replicas(run.world.stable())).isEqualTo(10);
-        goesBack(run, "cart:v1", 10);
+        assertRollsBack(run, "cart:v1", 10);
     }
 
     @Test
-    void anotherTemplateInTheCanaryIsNotWhatWasApproved() {
+    void anEditedCanaryTemplateStopsTheRelease() {
         Run run = inBatch();
         run.world.edit(
                 "cart-x7f2",
                 d -> d.editSpec().withTemplate(Fixtures.template("cart:evil")).endSpec());
-        stops(run, NEXT, "canary-edited");
-        goesBack(run, "cart:v1", 10);
+        assertStops(run, NEXT, "canary-edited");
+        assertRollsBack(run, "cart:v1", 10);
     }
 
     @Test
-    void aPausedCanaryStops() {
+    void aPausedCanaryStopsTheRelease() {
         Run run = inBatch();
         run.world.edit("cart-x7f2", d -> d.editSpec().withPaused(true).endSpec());
-        stops(run, NEXT, "canary-paused");
+        assertStops(run, NEXT, "canary-paused");
     }
 
     @Test
-    void aDeploymentThatHasTheCanarysNameIsLeftAlone() {
+    void aForeignDeploymentWithTheCanarysNameStopsTheRelease() {
         Run run = inBatch();
         run.world.edit(
                 "cart-x7f2",
                 d -> d.editMetadata().withLabels(Map.of("app", "cart")).endMetadata());
-        stops(run, NEXT, "name-taken");
+        assertStops(run, NEXT, "name-taken");
     }
 
     @Test
-    void gitOpsThatWritesTheOldSpecBackIsNotFought() {
+    void aGitOpsRevertStopsTheRelease() {
         Run run = inBatch();
         run.world.edit("cart", d -> d.editMetadata()
                 .withLabels(Map.of("app", "cart"))
@@ -112,12 +112,12 @@ class ExternalEditDecisionTest {
                 .withReplicas(10)
                 .endSpec());
         run.world.settle();
-        assertThat(stops(run, NEXT, "unlocked").why()).contains("GitOps");
-        goesBack(run, "cart:v1", 10);
+        assertThat(assertStops(run, NEXT, "unlocked").why()).contains("GitOps");
+        assertRollsBack(run, "cart:v1", 10);
     }
 
     @Test
-    void aStableDeploymentThatIsGoneIsNotMadeAgain() {
+    void aDeletedStableDeploymentIsNotRecreated() {
         Run run = inBatch();
         run.world.delete(run.world.stable(), Propagation.BACKGROUND);
         assertThat(run.drive(NEXT)).isInstanceOfSatisfying(RolloutAction.Stop.class, stop -> assertThat(stop.code())
@@ -126,26 +126,26 @@ class ExternalEditDecisionTest {
     }
 
     @Test
-    void imageAndNumberChangedInOneEditAreTakenApart() {
+    void anImageAndReplicaEditStopsTheReleaseAndSurvivesRollback() {
         Run run = inBatch();
         run.world.edit("cart", d -> d.editSpec()
                 .withReplicas(12)
                 .withTemplate(Fixtures.template("cart:hotfix"))
                 .endSpec());
-        stops(run, NEXT, "edited");
-        goesBack(run, "cart:hotfix", 12);
+        assertStops(run, NEXT, "edited");
+        assertRollsBack(run, "cart:hotfix", 12);
     }
 
     @Test
-    void aSmallerNumberWhileGoingBackIsTakenOver() {
+    void aScaleDownDuringRollbackIsAccepted() {
         Run run = inBatch();
         run.step(new RolloutGoal.Back(false));
         run.world.edit("cart", d -> d.editSpec().withReplicas(5).endSpec());
-        goesBack(run, "cart:v1", 5);
+        assertRollsBack(run, "cart:v1", 5);
     }
 
     @Test
-    void aNumberWrittenWhileItStandsStillIsTakenOver() {
+    void aScaleUpWhileTheReleaseIsHeldIsAccepted() {
         Run run = inBatch();
         run.world.edit("cart", d -> d.editSpec().withReplicas(12).endSpec());
         while (run.step(new RolloutGoal.Hold()) instanceof RolloutAction.Write) {
@@ -157,7 +157,7 @@ class ExternalEditDecisionTest {
     }
 
     @Test
-    void aRevertByTheSameReleaseIsTheSameTheOtherWay() {
+    void aRevertByTheSameReleaseRestoresTheOldVersionAtFullCapacity() {
         Run run = inBatch();
         String uid = run.world.stable().getMetadata().getUid();
         run.reach(new RolloutGoal.Grow(2, 10));
@@ -178,7 +178,7 @@ class ExternalEditDecisionTest {
      * If another client scales the app after any write, the release still ends, with the last requested replica count.
      */
     @Property(tries = 80)
-    void anyScaleAtAnyWriteIsWhatTheAppEndsWith(
+    void anExternalScaleAtAnyWriteSetsTheFinalReplicaCount(
             @ForAll @IntRange(min = 1, max = 40) int write,
             @ForAll @IntRange(max = 12) int replicas,
             @ForAll boolean back,

@@ -34,28 +34,28 @@ class HandOverDecisionTest {
     /** Exceeds the number of writes in a promotion of ten pods. */
     private static final int WRITES = 14;
 
-    private static void assertQuiet(Sim sim, Consumer<Sim> trouble) {
+    private static void assertNoPodChurn(Sim sim, Consumer<Sim> fault) {
         String uid = sim.stable().getMetadata().getUid();
-        int replicas = sim.living().size();
-        Map<String, Integer> pods = sim.living();
-        trouble.accept(sim);
+        int replicas = sim.activePods().size();
+        Map<String, Integer> pods = sim.activePods();
+        fault.accept(sim);
         assertThat(sim.reach(PROMOTE).end()).isEqualTo(End.NEW);
         sim.assertEnded("cart:v2", replicas, uid);
-        assertThat(sim.living()).as(sim::tail).isEqualTo(pods);
+        assertThat(sim.activePods()).as(sim::tail).isEqualTo(pods);
     }
 
     @Test
     void theDeploymentKeepsNameUidPodsAndHistory() {
-        Sim sim = Sim.whole(1, 10, "cart:v0", "cart:v1");
-        assertQuiet(sim, s -> {});
+        Sim sim = Sim.readyToPromote(1, 10, "cart:v0", "cart:v1");
+        assertNoPodChurn(sim, s -> {});
         assertThat(revisions(sim)).containsExactly("1 cart:v0", "2 cart:v1", "3 cart:v2");
         assertThat(sim.stable().getMetadata().getAnnotations()).containsEntry(Deployments.REVISION, "3");
     }
 
     @Test
-    void aReleaseBackToAnOlderTemplateTakesItsPlaceInHistory() {
-        Sim sim = Sim.whole(2, 6, "cart:v2", "cart:v1");
-        assertQuiet(sim, s -> {});
+    void releasingAnOlderTemplateReplacesItsRevisionInHistory() {
+        Sim sim = Sim.readyToPromote(2, 6, "cart:v2", "cart:v1");
+        assertNoPodChurn(sim, s -> {});
         assertThat(revisions(sim)).containsExactly("2 cart:v1", "3 cart:v2");
     }
 
@@ -78,34 +78,34 @@ class HandOverDecisionTest {
 
     @ParameterizedTest
     @MethodSource("writes")
-    void aCrashAfterAnyWriteLeadsToTheSameEnd(int last) {
-        Sim sim = Sim.whole(last, 4, "cart:v0", "cart:v1");
+    void aCrashAfterAnyWriteLeadsToTheSameFinalState(int last) {
+        Sim sim = Sim.readyToPromote(last, 4, "cart:v0", "cart:v1");
         int[] done = {0};
         sim.afterWrite = () -> {
             if (++done[0] == last) {
                 sim.crash(Duration.ofMinutes(3));
             }
         };
-        assertQuiet(sim, s -> {});
+        assertNoPodChurn(sim, s -> {});
     }
 
     @ParameterizedTest
     @MethodSource("writes")
-    void controllersKilledAfterAnyWriteDisturbNothing(int last) {
-        Sim sim = Sim.whole(last, 4, "cart:v0", "cart:v1");
+    void aControllerRestartAfterAnyWriteReplacesNoPods(int last) {
+        Sim sim = Sim.readyToPromote(last, 4, "cart:v0", "cart:v1");
         int[] done = {0};
         sim.afterWrite = () -> {
             if (++done[0] == last) {
                 sim.controllers.restart();
             }
         };
-        assertQuiet(sim, s -> {});
+        assertNoPodChurn(sim, s -> {});
     }
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
-    void informersOfDifferentAgesDisturbNothing(long seed) {
-        assertQuiet(Sim.whole(seed, 10, "cart:v2", "cart:v1"), sim -> {
+    void laggingInformersReplaceNoPods(long seed) {
+        assertNoPodChurn(Sim.readyToPromote(seed, 10, "cart:v2", "cart:v1"), sim -> {
             SplittableRandom random = new SplittableRandom(seed);
             sim.api.caches().lag(Kind.DEPLOYMENT, () -> Duration.ofMillis(random.nextInt(4000)));
             sim.api.caches().lag(Kind.REPLICA_SET, () -> Duration.ofMillis(random.nextInt(4000)));
@@ -115,8 +115,9 @@ class HandOverDecisionTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
-    void controllersThatStallDisturbNothing(long seed) {
-        assertQuiet(Sim.whole(seed, 10, "cart:v0", "cart:v1"), sim -> stall(sim, new SplittableRandom(seed), 40));
+    void stalledControllersReplaceNoPods(long seed) {
+        assertNoPodChurn(
+                Sim.readyToPromote(seed, 10, "cart:v0", "cart:v1"), sim -> stall(sim, new SplittableRandom(seed), 40));
     }
 
     private static void stall(Sim sim, SplittableRandom random, int times) {
@@ -124,7 +125,7 @@ class HandOverDecisionTest {
             sim.time.after(Duration.ofMillis(random.nextInt(400)), () -> {
                 sim.controllers.stop();
                 sim.time.after(Duration.ofMillis(random.nextInt(3000)), () -> {
-                    sim.controllers.go();
+                    sim.controllers.resume();
                     stall(sim, random, times - 1);
                 });
             });
@@ -133,21 +134,21 @@ class HandOverDecisionTest {
 
     @Test
     void aSlowGarbageCollectorIsWaitedFor() {
-        Sim sim = Sim.whole(3, 5, "cart:v1");
-        assertQuiet(sim, s -> s.api.collector().delay(() -> Duration.ofSeconds(40)));
+        Sim sim = Sim.readyToPromote(3, 5, "cart:v1");
+        assertNoPodChurn(sim, s -> s.api.collector().delay(() -> Duration.ofSeconds(40)));
         assertThat(sim.log).noneMatch(line -> line.contains(" give replicaset/"));
     }
 
     @Test
-    void whereNobodyCollectsTheOwnerIsChangedInOneWrite() {
-        Sim sim = Sim.whole(4, 5, "cart:v1");
-        assertQuiet(sim, s -> s.api.collector().stall());
+    void withoutGarbageCollectionTheOwnerIsChangedDirectly() {
+        Sim sim = Sim.readyToPromote(4, 5, "cart:v1");
+        assertNoPodChurn(sim, s -> s.api.collector().stall());
         assertThat(sim.log).anyMatch(line -> line.contains(" give replicaset/"));
     }
 
     @Test
-    void whereTheOwnerMayNotBeChangedEitherStableMakesItsOwnPods() {
-        Sim sim = Sim.whole(5, 5, "cart:v1");
+    void stableCreatesItsOwnPodsIfTheOwnerCannotBeChanged() {
+        Sim sim = Sim.readyToPromote(5, 5, "cart:v1");
         String uid = sim.stable().getMetadata().getUid();
         sim.api.collector().stall();
         sim.api.webhook((who, before, after) -> {
@@ -160,17 +161,17 @@ class HandOverDecisionTest {
             }
             return after;
         });
-        long[] least = {5};
-        sim.time.afterEach(() -> least[0] = Math.min(least[0], sim.ready()));
+        long[] minReady = {5};
+        sim.time.afterEach(() -> minReady[0] = Math.min(minReady[0], sim.ready()));
         assertThat(sim.reach(PROMOTE).end()).isEqualTo(End.NEW);
         sim.assertEnded("cart:v2", 5, uid);
-        assertThat(least[0]).isEqualTo(5);
+        assertThat(minReady[0]).isEqualTo(5);
         assertThat(sim.log).anyMatch(line -> line.contains("make its own pods"));
     }
 
     @Test
-    void aTemplateThatAdmissionChangesOnStableLeadsToTheNativeRoll() {
-        Sim sim = Sim.whole(6, 5, "cart:v1");
+    void aTemplateMutatedByAdmissionFallsBackToARollingUpdate() {
+        Sim sim = Sim.readyToPromote(6, 5, "cart:v1");
         String uid = sim.stable().getMetadata().getUid();
         sim.api.webhook((who, before, after) -> {
             boolean templateWritten = after instanceof Deployment d
@@ -191,11 +192,11 @@ class HandOverDecisionTest {
                             .build()
                     : after;
         });
-        long[] least = {5};
-        sim.time.afterEach(() -> least[0] = Math.min(least[0], sim.ready()));
+        long[] minReady = {5};
+        sim.time.afterEach(() -> minReady[0] = Math.min(minReady[0], sim.ready()));
         assertThat(sim.reach(PROMOTE).end()).isEqualTo(End.NEW);
         sim.assertEnded("cart:v2", 5, uid);
-        assertThat(least[0]).isEqualTo(5);
+        assertThat(minReady[0]).isEqualTo(5);
         assertThat(sim.log).anyMatch(line -> line.contains("roll to the new template by itself"));
     }
 
@@ -207,22 +208,23 @@ class HandOverDecisionTest {
     void withoutItsWaitsTheHandOverDeletesPods() {
         int churned = 0;
         for (long seed = 1; seed <= 3; seed++) {
-            Sim sim = Sim.whole(seed, 10, "cart:v0", "cart:v1");
-            Map<String, Integer> pods = sim.living();
+            Sim sim = Sim.readyToPromote(seed, 10, "cart:v0", "cart:v1");
+            Map<String, Integer> pods = sim.activePods();
             SplittableRandom random = new SplittableRandom(seed);
             sim.api.caches().lag(Kind.DEPLOYMENT, () -> Duration.ofMillis(random.nextInt(4000)));
-            sim.lens = HandOverDecisionTest::blind;
+            sim.lens = HandOverDecisionTest::assumeObserved;
             sim.reach(PROMOTE);
             sim.settle();
-            churned += sim.living().equals(pods) ? 0 : 1;
+            churned += sim.activePods().equals(pods) ? 0 : 1;
         }
         assertThat(churned).isPositive();
     }
 
     /** Fakes a snapshot in which the deployment controller has observed and applied every write. */
-    private static AppSnapshot blind(AppSnapshot seen) {
-        Optional<Deployment> stable = seen.stable().map(Deployment.class::cast).map(HandOverDecisionTest::allSeen);
-        List<ReplicaSet> sets = Deployments.replicaSets(seen.revisions()).stream()
+    private static AppSnapshot assumeObserved(AppSnapshot snapshot) {
+        Optional<Deployment> stable =
+                snapshot.stable().map(Deployment.class::cast).map(HandOverDecisionTest::markObserved);
+        List<ReplicaSet> sets = Deployments.replicaSets(snapshot.revisions()).stream()
                 .map(set -> Workloads.isParked(set)
                         ? set.edit()
                                 .editMetadata()
@@ -233,21 +235,21 @@ class HandOverDecisionTest {
                 .toList();
         return new AppSnapshot(
                 stable,
-                seen.canary().map(Deployment.class::cast).map(HandOverDecisionTest::allSeen),
+                snapshot.canary().map(Deployment.class::cast).map(HandOverDecisionTest::markObserved),
                 sets,
-                seen.pods(),
-                seen.serving(),
+                snapshot.pods(),
+                snapshot.serving(),
                 List.of(),
                 List.of(),
-                seen.routes(),
-                seen.refused(),
-                seen.now(),
-                seen.progressedAt(),
+                snapshot.routes(),
+                snapshot.rejected(),
+                snapshot.now(),
+                snapshot.progressedAt(),
                 true,
-                seen.answered());
+                snapshot.handledCommand());
     }
 
-    private static Deployment allSeen(Deployment deployment) {
+    private static Deployment markObserved(Deployment deployment) {
         return new DeploymentBuilder(deployment)
                 .editStatus()
                 .withObservedGeneration(deployment.getMetadata().getGeneration())

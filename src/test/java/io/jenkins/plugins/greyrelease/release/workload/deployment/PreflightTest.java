@@ -60,9 +60,9 @@ class PreflightTest {
     @Test
     void aHealthyAppIsReadyWithTheAdmittedTemplate() {
         running(CART);
-        PreflightResult readiness = check(image("registry.example/cart:2"));
-        assertThat(readiness).isInstanceOf(PreflightResult.Ready.class);
-        PreflightResult.Ready ready = (PreflightResult.Ready) readiness;
+        PreflightResult result = check(image("registry.example/cart:2"));
+        assertThat(result).isInstanceOf(PreflightResult.Ready.class);
+        PreflightResult.Ready ready = (PreflightResult.Ready) result;
         assertThat(ready.template().getSpec().getContainers().get(0).getImage()).isEqualTo("registry.example/cart:2");
         assertThat(ready.template().getSpec().getTerminationGracePeriodSeconds())
                 .isEqualTo(30);
@@ -80,9 +80,9 @@ class PreflightTest {
     }
 
     @Test
-    void podsThatMustBeReadyForLongerThanTheDeploymentWaitsAreRefusedWithWhatToRaise() {
+    void minReadyAboveTheProgressDeadlineIsRejectedWithAFix() {
         running(CART);
-        assertThat(refusals(Specs.of("cart")
+        assertThat(rejections(Specs.of("cart")
                         .image("registry.example/cart:2")
                         .minReady(Duration.ofMinutes(15))
                         .build()))
@@ -95,35 +95,35 @@ class PreflightTest {
     }
 
     @Test
-    void theVersionThatRunsIsDone() {
+    void theRunningVersionIsReportedAsDone() {
         running(CART);
         assertThat(check(image("registry.example/cart:1"))).isInstanceOf(PreflightResult.Done.class);
     }
 
     @Test
-    void anAppThatIsNotThereIsRefused() {
-        assertThat(refusals(image("registry.example/cart:2")))
+    void aMissingAppIsRejected() {
+        assertThat(rejections(image("registry.example/cart:2")))
                 .singleElement()
                 .asString()
                 .contains("there is no Deployment cart in namespace shop");
     }
 
     @Test
-    void aStatefulSetIsRefusedByItsName() {
+    void aStatefulSetIsRejectedNamingItsKind() {
         create(
                 Kind.STATEFUL_SET,
                 StatefulSet.class,
                 CART.replace("kind: Deployment", "kind: StatefulSet").replace("replicas: 10", "serviceName: cart"));
-        assertThat(refusals(image("registry.example/cart:2")))
+        assertThat(rejections(image("registry.example/cart:2")))
                 .singleElement()
                 .asString()
                 .contains("is a StatefulSet");
     }
 
     @Test
-    void theStrategyRecreateIsRefusedWithTheCommandThatChangesIt() {
+    void theRecreateStrategyIsRejectedWithAPatchCommand() {
         running(CART.replace("  replicas: 10", "  replicas: 10\n  strategy: {type: Recreate}"));
-        assertThat(refusals(image("registry.example/cart:2")))
+        assertThat(rejections(image("registry.example/cart:2")))
                 .singleElement()
                 .asString()
                 .startsWith("deployment/cart has the strategy Recreate")
@@ -132,11 +132,11 @@ class PreflightTest {
     }
 
     @Test
-    void aReleaseThatCouldReplaceNoPodIsToldWhereBothNumbersComeFrom() {
+    void zeroSurgeAndUnavailableAreRejectedWithTheSourceOfEach() {
         running(CART.replace(
                 "  replicas: 10", "  replicas: 10\n  strategy: {rollingUpdate: {maxSurge: 0, maxUnavailable: 1}}"));
         assertThat(check(image("registry.example/cart:2"))).isInstanceOf(PreflightResult.Ready.class);
-        assertThat(refusals(Specs.of("cart")
+        assertThat(rejections(Specs.of("cart")
                         .image("registry.example/cart:2")
                         .maxUnavailable("5%")
                         .build()))
@@ -154,7 +154,7 @@ class PreflightTest {
                         .maxSurge("1")
                         .build()))
                 .isInstanceOf(PreflightResult.Ready.class);
-        assertThat(refusals(Specs.of("cart")
+        assertThat(rejections(Specs.of("cart")
                         .image("registry.example/cart:2")
                         .capacity(ReleaseSpec.Capacity.SURGE)
                         .build()))
@@ -169,16 +169,16 @@ class PreflightTest {
     @Scenario("Deployment paused by its owner")
     void aPausedDeploymentIsRefused() {
         running(CART.replace("  replicas: 10", "  replicas: 10\n  paused: true"));
-        assertThat(refusals(image("registry.example/cart:2")))
+        assertThat(rejections(image("registry.example/cart:2")))
                 .anyMatch(r -> r.startsWith("deployment/cart is paused by its owner")
                         && r.endsWith("kubectl rollout resume deployment/cart -n shop"));
     }
 
     @Test
-    void aDeploymentInMidRolloutIsRefused() {
+    void aDeploymentInMidRolloutIsRejected() {
         Deployment cart = running(CART);
         status(cart, 4);
-        assertThat(refusals(image("registry.example/cart:2")))
+        assertThat(rejections(image("registry.example/cart:2")))
                 .anyMatch(r ->
                         r.contains("deployment/cart is in the middle of a rollout (4 of 10 pods have its template"));
     }
@@ -188,12 +188,12 @@ class PreflightTest {
     void anotherDeploymentWithAnOverlappingSelectorIsRefused() {
         running(CART);
         create(Kind.DEPLOYMENT, Deployment.class, CART.replace("name: cart, namespace", "name: cart-old, namespace"));
-        assertThat(refusals(image("registry.example/cart:2")))
+        assertThat(rejections(image("registry.example/cart:2")))
                 .anyMatch(r -> r.contains("deployment/cart-old and deployment/cart select each other's pods"));
     }
 
     @Test
-    void aServiceThatWouldMissTheCanaryIsRefused() {
+    void aServiceThatWouldMissTheCanaryIsRejected() {
         running(CART);
         ReplicaSet owned = server.list(Kind.REPLICA_SET, "shop", all()).get(0);
         String hash = owned.getMetadata().getLabels().get("pod-template-hash");
@@ -203,12 +203,12 @@ class PreflightTest {
             metadata: {name: cart, namespace: shop}
             spec: {selector: {app: cart, pod-template-hash: "%s"}, ports: [{port: 80}]}
             """.formatted(hash));
-        assertThat(refusals(image("registry.example/cart:2")))
+        assertThat(rejections(image("registry.example/cart:2")))
                 .anyMatch(r -> r.contains("Service/cart selects the pods that run, but not the new ones"));
     }
 
     @Test
-    void aBudgetOverBothVersionsIsFine() {
+    void aDisruptionBudgetOverBothVersionsIsAccepted() {
         running(CART);
         create(Kind.PDB, PodDisruptionBudget.class, """
             apiVersion: policy/v1
@@ -220,11 +220,11 @@ class PreflightTest {
     }
 
     @Test
-    void twoAutoscalersAreRefused() {
+    void twoAutoscalersAreRejected() {
         running(CART);
         hpa("one");
         hpa("two");
-        assertThat(refusals(image("registry.example/cart:2"))).anyMatch(r -> r.contains("two autoscalers"));
+        assertThat(rejections(image("registry.example/cart:2"))).anyMatch(r -> r.contains("two autoscalers"));
     }
 
     @Test
@@ -237,7 +237,7 @@ class PreflightTest {
     }
 
     @Test
-    void aQuotaWithoutRoomSaysHowMuchIsMissing() {
+    void anInsufficientQuotaIsReportedWithTheShortfall() {
         running(CART);
         ResourceQuota quota = YAML.unmarshal("""
             apiVersion: v1
@@ -254,17 +254,17 @@ class PreflightTest {
                         .edit()
                         .withStatus(quota.getStatus())
                         .build());
-        assertThat(refusals(image("registry.example/cart:2")))
+        assertThat(rejections(image("registry.example/cart:2")))
                 .anyMatch(r ->
                         r.contains("ResourceQuota/small leaves 2 of pods, the 3 extra pods of the release need 3"));
     }
 
     @Test
-    void anAppOfArgoIsRefusedUnlessGitopsIsHandled() {
+    void anArgoCdAppIsRejectedUnlessGitopsIsHandled() {
         running(CART.replace(
                 "labels: {app: cart}}\nspec:\n  replicas",
                 "labels: {app: cart, argocd.argoproj.io/instance: shop}}\nspec:\n  replicas"));
-        assertThat(refusals(image("registry.example/cart:2"))).anyMatch(r -> r.contains("managed by Argo CD"));
+        assertThat(rejections(image("registry.example/cart:2"))).anyMatch(r -> r.contains("managed by Argo CD"));
         assertThat(check(spec(new ReleaseSpec.Change.Image(Optional.empty(), "registry.example/cart:2"), true, "cart")))
                 .isInstanceOf(PreflightResult.Ready.class);
     }
@@ -274,30 +274,30 @@ class PreflightTest {
     void withSeveralContainersTheOneOfTheSameRepositoryIsMeantOrItIsNamed() {
         running(CART + "        - {name: proxy, image: \"registry.example/proxy:1\"}\n");
         assertThat(check(image("registry.example/cart:2"))).isInstanceOf(PreflightResult.Ready.class);
-        assertThat(refusals(image("registry.example/other:2"))).anyMatch(r -> r.contains("name the container"));
+        assertThat(rejections(image("registry.example/other:2"))).anyMatch(r -> r.contains("name the container"));
         PreflightResult.Ready named = (PreflightResult.Ready) check(
                 spec(new ReleaseSpec.Change.Image(Optional.of("proxy"), "registry.example/other:2"), false, "cart"));
         assertThat(named.template().getSpec().getContainers())
                 .extracting(c -> c.getImage())
                 .containsExactly("registry.example/cart:1", "registry.example/other:2");
-        assertThat(refusals(
+        assertThat(rejections(
                         spec(new ReleaseSpec.Change.Image(Optional.of("nope"), "registry.example/o:2"), false, "cart")))
                 .anyMatch(r -> r.contains("container: 'nope': the pod has containers cart, proxy"));
     }
 
     @Test
-    void aNameTooLongForLabelsIsRefused() {
+    void aNameTooLongForLabelsIsRejected() {
         String name = "c".repeat(58);
         running(CART.replace("name: cart, namespace", "name: " + name + ", namespace"));
-        assertThat(refusals(
+        assertThat(rejections(
                         spec(new ReleaseSpec.Change.Image(Optional.empty(), "registry.example/cart:2"), false, name)))
                 .anyMatch(r -> r.contains("so the app's name may have 57"));
     }
 
     @Test
-    void severalReasonsAreNamedTogether() {
+    void severalProblemsAreReportedTogether() {
         running(CART.replace("  replicas: 10", "  replicas: 10\n  paused: true\n  strategy: {type: Recreate}"));
-        assertThat(refusals(image("registry.example/cart:2"))).hasSize(2);
+        assertThat(rejections(image("registry.example/cart:2"))).hasSize(2);
     }
 
     private static LabelSelector all() {
@@ -381,21 +381,21 @@ class PreflightTest {
         return Specs.of(app).change(change).gitopsHandled(gitopsHandled).build();
     }
 
-    private List<String> refusals(ReleaseSpec spec) {
-        PreflightResult readiness = check(spec);
-        assertThat(readiness).isInstanceOf(PreflightResult.Refused.class);
-        return ((PreflightResult.Refused) readiness).problems();
+    private List<String> rejections(ReleaseSpec spec) {
+        PreflightResult result = check(spec);
+        assertThat(result).isInstanceOf(PreflightResult.Refused.class);
+        return ((PreflightResult.Refused) result).problems();
     }
 
     private PreflightResult check(ReleaseSpec spec) {
-        var answer = new Preflight(
+        var future = new Preflight(
                         new FleetMember(ClusterSpec.simulated("gd9-a"), new SimulatedClusterPort(server, time, random)),
                         spec,
                         "x7f2k",
                         new ImageSources(Registries.NONE, time),
                         new TrafficBackends(Extensions.INCLUDED))
                 .check();
-        time.runUntil(answer::isDone, time.elapsed().plus(Duration.ofMinutes(1)));
-        return answer.join();
+        time.runUntil(future::isDone, time.elapsed().plus(Duration.ofMinutes(1)));
+        return future.join();
     }
 }

@@ -74,7 +74,7 @@ class RolloutDecisionTest {
     }
 
     @Test
-    void aReleaseBackToAnOlderVersionTakesThePlaceOfItsTwinInHistory() {
+    void releasingAnOlderVersionReplacesItsRevisionInHistory() {
         Run run = run(4, "cart:v2", "cart:v1");
         String uid = run.world.stable().getMetadata().getUid();
         run.reach(new RolloutGoal.Grow(1, 4));
@@ -84,7 +84,7 @@ class RolloutDecisionTest {
     }
 
     @Test
-    void goesBackWithStableUpFirst() {
+    void rollbackScalesStableUpFirst() {
         Run run = run(10, "cart:v1");
         String uid = run.world.stable().getMetadata().getUid();
         run.neverBelow(10);
@@ -110,7 +110,7 @@ class RolloutDecisionTest {
     }
 
     @Test
-    void inSurgeStableStaysWholeUntilTheEnd() {
+    void inSurgeModeStableKeepsAllItsPodsUntilPromotion() {
         Run run = run(6, "cart:v1");
         String uid = run.world.stable().getMetadata().getUid();
         run.terms = Run.surge(Run.terms("cart:v2", 2, 0));
@@ -123,7 +123,7 @@ class RolloutDecisionTest {
     }
 
     @Test
-    void aScaleBySomebodyBecomesTheWantedNumber() {
+    void anExternalScaleBecomesTheDesiredCount() {
         Run run = run(5, "cart:v1");
         String uid = run.world.stable().getMetadata().getUid();
         run.reach(new RolloutGoal.Grow(1, 2));
@@ -135,7 +135,7 @@ class RolloutDecisionTest {
     }
 
     @Test
-    void aCanaryThatWasDeletedIsMissedAfterCapacityIsRestored() {
+    void aDeletedCanaryStopsTheReleaseAfterCapacityIsRestored() {
         Run run = run(10, "cart:v1");
         run.reach(new RolloutGoal.Grow(1, 4));
         run.world.delete(
@@ -149,7 +149,7 @@ class RolloutDecisionTest {
     }
 
     @Test
-    void anEditOfTheTemplateStopsTheReleaseAndIsKeptWhenItGoesBack() {
+    void aTemplateEditStopsTheReleaseAndSurvivesRollback() {
         Run run = run(4, "cart:v1");
         String uid = run.world.stable().getMetadata().getUid();
         run.reach(new RolloutGoal.Grow(1, 1));
@@ -164,7 +164,7 @@ class RolloutDecisionTest {
     }
 
     @Test
-    void anotherReleaseHoldsTheLock() {
+    void anotherReleasesLockStopsTheRelease() {
         Run run = run(2, "cart:v1");
         run.world.edit("cart", d -> d.editMetadata()
                 .addToLabels(ReleaseLabels.RELEASE, "other")
@@ -182,7 +182,7 @@ class RolloutDecisionTest {
         RolloutTerms before = run.terms;
         run.terms = new TermsLike(before).epoch(2).surgeLimits("1", "0").build();
         assertThat(run.step(new RolloutGoal.Grow(1, 1)))
-                .isInstanceOfSatisfying(RolloutAction.Update.class, update -> assertThat(update.why())
+                .isInstanceOfSatisfying(RolloutAction.Update.class, update -> assertThat(update.reason())
                         .contains("epoch"));
         run.terms = before;
         assertThat(run.decide(new RolloutGoal.Grow(1, 1)))
@@ -204,7 +204,7 @@ class RolloutDecisionTest {
      * recreated.
      */
     @Property(tries = 80)
-    void anyReleaseEndsWhole(
+    void anyReleaseCompletesWithinItsLimits(
             @ForAll @IntRange(max = 12) int replicas,
             @ForAll @IntRange(max = 4) int surge,
             @ForAll @IntRange(max = 3) int unavailable,
@@ -235,7 +235,7 @@ class RolloutDecisionTest {
      * hand-over had started.
      */
     @Property(tries = 80)
-    void anyReleaseCanBeTurnedBackAtAnyWrite(
+    void aRollbackAtAnyWriteEndsOnASingleVersion(
             @ForAll @IntRange(min = 1, max = 8) int replicas,
             @ForAll @IntRange(max = 60) int writes,
             @ForAll boolean extra) {
@@ -249,12 +249,12 @@ class RolloutDecisionTest {
         int goal = 0;
         int done = 0;
         while (done < writes && goal < goals.length) {
-            RolloutAction move = run.step(goals[goal]);
-            done += move instanceof RolloutAction.Write ? 1 : 0;
-            goal += move instanceof RolloutAction.Reached ? 1 : 0;
+            RolloutAction action = run.step(goals[goal]);
+            done += action instanceof RolloutAction.Write ? 1 : 0;
+            goal += action instanceof RolloutAction.Reached ? 1 : 0;
         }
-        boolean handed = run.world.log.stream().anyMatch(line -> line.contains("for the hand-over"));
-        assertThat(run.reach(new RolloutGoal.Back(true)).end()).isEqualTo(handed ? End.NEW : End.OLD);
-        assertEnded(world, handed ? "cart:v2" : "cart:v1", replicas, uid);
+        boolean handOverStarted = run.world.log.stream().anyMatch(line -> line.contains("for the hand-over"));
+        assertThat(run.reach(new RolloutGoal.Back(true)).end()).isEqualTo(handOverStarted ? End.NEW : End.OLD);
+        assertEnded(world, handOverStarted ? "cart:v2" : "cart:v1", replicas, uid);
     }
 }

@@ -18,7 +18,7 @@ class ScaleStepsTest {
     }
 
     @Test
-    void aSideKeepsWhatTheOtherDoesNotServe() {
+    void scaleDownKeepsEnoughPodsToMeetTheFloor() {
         assertThat(ScaleSteps.down(8, 5, 2, 9)).isEqualTo(1);
         assertThat(ScaleSteps.down(8, 0, 9, 9)).isEqualTo(8);
         assertThat(ScaleSteps.down(8, 7, 4, 9)).isEqualTo(1);
@@ -42,7 +42,7 @@ class ScaleStepsTest {
     }
 
     @Test
-    void theStableSideIsDrainedBySlices() {
+    void stableIsDrainedInSteps() {
         assertThat(ScaleSteps.drain(20, 5, 0)).isEqualTo(5);
         assertThat(ScaleSteps.drain(3, 5, 0)).isEqualTo(3);
         assertThat(ScaleSteps.drain(3, 0, 0)).isEqualTo(1);

@@ -42,13 +42,13 @@ class DeletionRankingTest {
     }
 
     @Test
-    void aPodWithoutANodeGoesFirst() {
+    void anUnscheduledPodIsDeletedFirst() {
         assertThat(first(List.of(pod("b", "n1", 10).build(), pod("a", null, -1).build())))
                 .isEqualTo("a");
     }
 
     @Test
-    void aPendingPodGoesBeforeARunningOne() {
+    void aPendingPodIsDeletedBeforeARunningOne() {
         Pod pending =
                 pod("b", "n2", -1).editStatus().withPhase("Pending").endStatus().build();
 
@@ -56,13 +56,13 @@ class DeletionRankingTest {
     }
 
     @Test
-    void aPodThatIsNotReadyGoesBeforeAReadyOne() {
+    void anUnreadyPodIsDeletedBeforeAReadyOne() {
         assertThat(first(List.of(pod("a", "n1", 10).build(), pod("b", "n2", -1).build())))
                 .isEqualTo("b");
     }
 
     @Test
-    void lowerDeletionCostGoesFirst() {
+    void aPodWithLowerDeletionCostIsDeletedFirst() {
         Pod cheap = pod("b", "n2", 1000)
                 .editMetadata()
                 .addToAnnotations("controller.kubernetes.io/pod-deletion-cost", "-5")
@@ -73,7 +73,7 @@ class DeletionRankingTest {
     }
 
     @Test
-    void theFullerNodeGivesFirst() {
+    void aPodOnTheFullerNodeIsDeletedFirst() {
         List<Pod> pods = List.of(
                 pod("a", "n1", 10).build(),
                 pod("b", "n2", 1000).build(),
@@ -83,21 +83,21 @@ class DeletionRankingTest {
     }
 
     @Test
-    void theOneReadyForLessLongGoesFirst() {
+    void theMostRecentlyReadyPodIsDeletedFirst() {
         assertThat(first(
                         List.of(pod("a", "n1", 1000).build(), pod("b", "n2", 10).build())))
                 .isEqualTo("b");
     }
 
     @Test
-    void podsOfAboutTheSameAgeGoByUid() {
+    void podsOfSimilarAgeAreOrderedByUid() {
         assertThat(first(List.of(
                         pod("b", "n1", 1000).build(), pod("a", "n2", 1010).build())))
                 .isEqualTo("a");
     }
 
     @Test
-    void theOneRestartedMoreOftenGoesFirst() {
+    void thePodWithMoreRestartsIsDeletedFirst() {
         Pod restarted = pod("b", "n2", 1000)
                 .editStatus()
                 .addNewContainerStatus()
@@ -110,7 +110,7 @@ class DeletionRankingTest {
     }
 
     @Test
-    void whenAllGoNothingIsSorted() {
+    void deletingAllPodsSkipsSorting() {
         List<Pod> pods = List.of(pod("b", "n1", 10).build(), pod("a", null, -1).build());
 
         assertThat(DeletionRanking.first(pods, pods, 2, NOW)).isSameAs(pods);

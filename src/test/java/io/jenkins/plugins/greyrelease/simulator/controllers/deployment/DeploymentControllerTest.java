@@ -76,7 +76,7 @@ class DeploymentControllerTest {
     }
 
     @Test
-    void aDeploymentThatGoesOnRollsAndSaysSo() {
+    void aResumedDeploymentRollsOutAndReportsCompletion() {
         pause(true);
         rig.setImage("cart", "cart:2");
         rig.advance(Duration.ofMinutes(1));
@@ -88,7 +88,7 @@ class DeploymentControllerTest {
     }
 
     @Test
-    void scalingInTheMiddleOfARollIsInProportion() {
+    void scalingDuringARolloutIsProportional() {
         rig.images.set("cart:2", ImageBehaviour.NORMAL.neverReady());
         rig.setImage("cart", "cart:2");
         rig.advance(Duration.ofMinutes(1));
@@ -104,7 +104,7 @@ class DeploymentControllerTest {
     }
 
     @Test
-    void aStuckRollExceedsItsDeadlineAndIsLeftAsItIs() {
+    void aStuckRolloutExceedsItsDeadlineAndKeepsItsAvailablePods() {
         rig.images.set("cart:2", ImageBehaviour.NORMAL.pullsNever());
         rig.setImage("cart", "cart:2");
 
@@ -117,7 +117,7 @@ class DeploymentControllerTest {
     }
 
     @Test
-    void goingBackGivesTheOldSetANewRevisionAndKeepsTheFormer() {
+    void aRollbackGivesTheOldReplicaSetANewRevisionAndRecordsTheFormer() {
         rig.setImage("cart", "cart:2");
         rig.settles("cart");
         rig.setImage("cart", "cart:1");
@@ -131,7 +131,7 @@ class DeploymentControllerTest {
     }
 
     @Test
-    void historyIsCutAtItsLimit() {
+    void historyIsTrimmedToTheRevisionHistoryLimit() {
         rig.change(
                 "cart",
                 d -> d.edit().editSpec().withRevisionHistoryLimit(2).endSpec().build());
@@ -145,7 +145,7 @@ class DeploymentControllerTest {
     }
 
     @Test
-    void recreateEndsTheOldPodsBeforeItStartsNewOnes() {
+    void recreateStopsOldPodsBeforeStartingNewOnes() {
         rig.change("cart", d -> d.edit()
                 .editSpec()
                 .withNewStrategy()
@@ -164,7 +164,7 @@ class DeploymentControllerTest {
     }
 
     @Test
-    void aSetWhoseLabelsNoLongerMatchIsReleasedAndTakenBackWhenTheyDo() {
+    void aRelabelledReplicaSetIsReleasedAndReadoptedWhenItMatchesAgain() {
         pause(true);
         ReplicaSet rs = rig.replicaSet("cart:1");
         change(rs, each -> each.edit()
@@ -206,7 +206,7 @@ class DeploymentControllerTest {
     }
 
     @Test
-    void deletingADeploymentTakesItsPodsAlong() {
+    void deletingADeploymentDeletesItsPods() {
         rig.api.delete(Rig.USER, Kind.DEPLOYMENT, Rig.SHOP, "cart", DeleteOptions.BACKGROUND);
         rig.advance(Duration.ofMinutes(1));
 

@@ -71,25 +71,25 @@ class DeploymentMathTest {
     }
 
     @Test
-    void aLimitThatIsNeitherNumberNorPercentageIsRefused() {
+    void aLimitThatIsNeitherNumberNorPercentageIsRejected() {
         assertThatThrownBy(() -> DeploymentMath.scaled(new IntOrString("lots"), 10, true))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("lots");
     }
 
     @Test
-    void theNewSetGrowsIntoTheRoomThatTheSurgeLeaves() {
-        ReplicaSet newOne = set("new-2", 3, 3);
+    void theNewReplicaSetGrowsUpToMaxSurge() {
+        ReplicaSet newSet = set("new-2", 3, 3);
 
-        assertThat(DeploymentMath.newReplicas(deployment(10, 3, 2), List.of(set("old-1", 8, 8), newOne), newOne))
+        assertThat(DeploymentMath.newReplicas(deployment(10, 3, 2), List.of(set("old-1", 8, 8), newSet), newSet))
                 .isEqualTo(5);
     }
 
     @Test
-    void crashingNewPodsKeepTheOldOnes() {
+    void crashingNewPodsPreventScalingDownOldOnes() {
         Replicas sets = new Replicas(set("new-2", 5, 0), List.of(set("old-1", 8, 8)));
 
-        assertThat(RollingUpdate.mostToRemove(deployment(10, 3, 2), sets)).isZero();
+        assertThat(RollingUpdate.maxToRemove(deployment(10, 3, 2), sets)).isZero();
     }
 
     @Test
@@ -120,13 +120,13 @@ class DeploymentMathTest {
     }
 
     @Test
-    void equalSetsGrowAlike() {
+    void equalReplicaSetsGrowEqually() {
         assertThat(sizes(deployment(20, 0, 1), sized("a-1", 5, 10), sized("b-2", 5, 10)))
                 .containsExactly(Map.entry("b-2", 10), Map.entry("a-1", 10));
     }
 
     @Test
-    void theLargestTakesWhatRoundingLeaves() {
+    void proportionalSizesAreRoundedToTheDesiredTotal() {
         // An upstream test case: ReplicaSets of 5, 3 and 2 are scaled from 10 to 12.
         assertThat(sizes(deployment(12, 0, 1), sized("a-1", 5, 10), sized("b-2", 3, 10), sized("c-3", 2, 10)))
                 .containsExactly(Map.entry("a-1", 6), Map.entry("b-2", 4), Map.entry("c-3", 2));
@@ -139,7 +139,7 @@ class DeploymentMathTest {
     }
 
     @Test
-    void withoutTheAnnotationThePresentSizeIsTheBase() {
+    void withoutTheMaxReplicasAnnotationTheCurrentSizeIsTheBase() {
         Deployment d = deployment(20, 0, 1)
                 .edit()
                 .withNewStatus()

@@ -48,7 +48,7 @@ class ReplicaSetControllerTest {
     }
 
     @Test
-    void aQuotaIsReportedAndNotHammered() {
+    void aQuotaFailureIsReportedAndRetriedWithBackoff() {
         quota(3);
         rig.create(deployment("cart", 10));
         rig.advance(Duration.ofMinutes(1));
@@ -62,7 +62,7 @@ class ReplicaSetControllerTest {
     }
 
     @Test
-    void whenTheQuotaIsRaisedThePodsCome() {
+    void podsAreCreatedOnceTheQuotaIsRemoved() {
         quota(3);
         rig.create(deployment("cart", 10));
         rig.advance(Duration.ofMinutes(1));
@@ -73,7 +73,7 @@ class ReplicaSetControllerTest {
     }
 
     @Test
-    void aCacheThatIsBehindDoesNotMakeItCreateTwice() {
+    void aStaleCacheCausesNoDuplicatePods() {
         rig.api.caches().lag(Kind.POD, () -> Duration.ofSeconds(10));
         rig.create(deployment("cart", 10));
         rig.advance(Duration.ofMinutes(5));
@@ -86,7 +86,7 @@ class ReplicaSetControllerTest {
     }
 
     @Test
-    void aProcessThatWasKilledDoesNotCreateTwice() {
+    void aControllerRestartCausesNoDuplicatePods() {
         rig.create(deployment("cart", 10));
         rig.time.runUntil(() -> rig.pods("cart").size() == 10, Duration.ofMinutes(1));
         rig.advance(Duration.ofMillis(50));
@@ -131,7 +131,7 @@ class ReplicaSetControllerTest {
     }
 
     @Test
-    void shrinkingTakesThePodsThatDoNotServe() {
+    void scalingDownDeletesUnreadyPodsFirst() {
         rig.create(deployment("cart", 4));
         rig.settles("cart");
         List<String> serving =
@@ -149,7 +149,7 @@ class ReplicaSetControllerTest {
     }
 
     @Test
-    void podsWithoutRoomSayWhyAndAreScheduledWhenThereIsSome() {
+    void unschedulablePodsReportTheReasonAndRunOnceANodeIsAdded() {
         Rig small = new Rig(1, 1);
         small.create(deployment("cart", 3)
                 .edit()

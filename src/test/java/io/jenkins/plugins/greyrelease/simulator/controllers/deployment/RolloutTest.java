@@ -61,7 +61,7 @@ class RolloutTest {
     }
 
     @Test
-    void aDeploymentThatLostAPodForGoodCausesNoEvents() {
+    void aPermanentlyUnreadyPodCausesNoBusyLoop() {
         rig.images.set("cart:1", ImageBehaviour.NORMAL.neverReady());
         String lost = rig.pods("cart").get(0).getMetadata().getName();
         rig.api.delete(Rig.USER, Kind.POD, Rig.SHOP, lost, DeleteOptions.BACKGROUND);
@@ -75,7 +75,7 @@ class RolloutTest {
     }
 
     @Test
-    void aClusterAtRestHasNoEvents() {
+    void anIdleClusterHasNoEvents() {
         // The last timer is the progress deadline check, after ten minutes.
         rig.advance(Duration.ofMinutes(15));
         long before = rig.time.executed();

@@ -59,21 +59,21 @@ class HpaCalculatorTest {
     }
 
     @Test
-    void threeTimesTheTargetAsksForThreeTimesThePods() throws HpaFailure {
+    void tripleTheTargetUsageProposesTripleThePods() throws HpaFailure {
         old(10, 180);
 
         assertThat(propose()).isEqualTo(new Proposal(30, 180, 180));
     }
 
     @Test
-    void withinTheToleranceNothingIsAskedFor() throws HpaFailure {
+    void usageWithinTheToleranceKeepsTheCount() throws HpaFailure {
         old(10, 63);
 
         assertThat(propose().replicas()).isEqualTo(10);
     }
 
     @Test
-    void unreadyPodsCountAsIdleOnTheWayUp() throws HpaFailure {
+    void unreadyPodsCountAsIdleWhenScalingUp() throws HpaFailure {
         old(10, 90);
         for (int i = 0; i < 5; i++) {
             pod("Running", false, Duration.ofSeconds(40));
@@ -84,7 +84,7 @@ class HpaCalculatorTest {
     }
 
     @Test
-    void missingPodsCountAsFullOnTheWayDown() throws HpaFailure {
+    void podsWithoutSamplesCountAsFullWhenScalingDown() throws HpaFailure {
         old(8, 30);
         pod("Running", true, Duration.ofHours(1));
         pod("Running", true, Duration.ofHours(1));
@@ -95,7 +95,7 @@ class HpaCalculatorTest {
     }
 
     @Test
-    void podsOnTheirWayOutDoNotCount() throws HpaFailure {
+    void terminatingPodsAreIgnored() throws HpaFailure {
         old(10, 60);
         pods.set(
                 9,
@@ -110,7 +110,7 @@ class HpaCalculatorTest {
     }
 
     @Test
-    void aReadyPodsFirstWindowIsDoubted() throws HpaFailure {
+    void theFirstSampleWindowOfANewlyReadyPodIsIgnored() throws HpaFailure {
         old(10, 60);
         pod("Running", true, Duration.ofSeconds(20));
         sample(5000);
@@ -120,7 +120,7 @@ class HpaCalculatorTest {
     }
 
     @Test
-    void withoutPodsOrSamplesThereIsNoAnswer() {
+    void failsWithoutPodsOrSamples() {
         assertThatThrownBy(this::propose).hasMessageContaining("no pods returned by selector");
         pod("Pending", false, Duration.ZERO);
         assertThatThrownBy(this::propose).hasMessageContaining("did not receive metrics");

@@ -60,7 +60,7 @@ class HpaControllerTest {
     }
 
     @Test
-    void setsADeploymentBelowTheMinimumBackWithinOneSyncWithoutAnyMetric() {
+    void restoresMinReplicasWithinOneSyncWithoutMetrics() {
         world.deployment("cart", 10);
         world.create(HpaWorld.hpa("cart", "cart", 6, 30));
         world.run(MINUTES_3);
@@ -109,7 +109,7 @@ class HpaControllerTest {
     }
 
     @Test
-    void aFrozenOneHoldsAtAnyLoadAndThroughScalingToZero() {
+    void aFrozenHpaNeverScalesAtAnyLoadOrReplicaCount() {
         world.deployment("cart", 10);
         HorizontalPodAutoscaler hpa = HpaWorld.hpa("cart", "cart", 6, 30);
         world.create(hpa);
@@ -137,7 +137,7 @@ class HpaControllerTest {
     }
 
     @Test
-    void aMetricThatDoesNotFallWithMorePodsRunsItUpToTheMaximum() {
+    void aMetricThatDoesNotFallWithMorePodsScalesToMaxReplicas() {
         world.deployment("cart", 10);
         world.create(HpaWorld.hpa("cart", "cart", 3, 25));
         world.load.put("shop", "cart", new Load("cpu", LoadTrace.constant(90), Sharing.PER_POD));
@@ -149,7 +149,7 @@ class HpaControllerTest {
     }
 
     @Test
-    void withoutMetricsNothingIsScaledAndTheConditionSaysWhy() {
+    void missingMetricsPreventScalingAndAreReportedInACondition() {
         world.deployment("cart", 10);
         world.create(HpaWorld.hpa("cart", "cart", 3, 30));
 
@@ -160,7 +160,7 @@ class HpaControllerTest {
     }
 
     @Test
-    void aTargetThatIsGoneIsSaidInAbleToScale() {
+    void aMissingTargetIsReportedInAbleToScale() {
         world.create(HpaWorld.hpa("cart", "gone", 3, 30));
 
         world.run(MINUTES_3);
@@ -169,7 +169,7 @@ class HpaControllerTest {
     }
 
     @Test
-    void youngPodsCountAsIdleOnTheWayUpSoThatOneStepIsNotTakenTwice() {
+    void newPodsCountAsIdleSoThatScaleUpDoesNotOvershoot() {
         world.deployment("cart", 10);
         world.create(HpaWorld.hpa("cart", "cart", 3, 100));
         cpu(600);

@@ -35,7 +35,7 @@ class HpaLimitsTest {
     }
 
     @Test
-    void withoutBehaviorNeverMoreThanTwiceAsManyAtOnce() {
+    void withoutBehaviorScaleUpIsLimitedToDoubleOrFour() {
         Outcome outcome = at(0, null, 10, 40);
 
         assertThat(outcome.replicas()).isEqualTo(20);
@@ -45,7 +45,7 @@ class HpaLimitsTest {
     }
 
     @Test
-    void withoutBehaviorTheHighestOfFiveMinutesHolds() {
+    void withoutBehaviorTheHighestRecommendationOfFiveMinutesApplies() {
         assertThat(at(0, null, 10, 10).replicas()).isEqualTo(10);
         Outcome held = at(300, null, 10, 3);
         assertThat(held.replicas()).isEqualTo(10);
@@ -54,15 +54,15 @@ class HpaLimitsTest {
     }
 
     @Test
-    void minimumAndMaximumHold() {
+    void minAndMaxReplicasAreEnforced() {
         assertThat(at(0, null, 3, 1).replicas()).isEqualTo(2);
-        Outcome most = at(600, null, 40, 90);
-        assertThat(most.replicas()).isEqualTo(50);
-        assertThat(most.limited().reason()).isEqualTo("TooManyReplicas");
+        Outcome capped = at(600, null, 40, 90);
+        assertThat(capped.replicas()).isEqualTo(50);
+        assertThat(capped.limited().reason()).isEqualTo("TooManyReplicas");
     }
 
     @Test
-    void aPolicyCountsWhatWasAddedInItsPeriod() {
+    void aPolicyCountsThePodsAddedInItsPeriod() {
         HorizontalPodAutoscalerBehavior behavior =
                 new HorizontalPodAutoscalerBehavior(rules("Max", null, percent(100, 15)), rules("Max", 0, pods(3, 60)));
 
@@ -88,7 +88,7 @@ class HpaLimitsTest {
     }
 
     @Test
-    void disabledHoldsBothWays() {
+    void disabledPreventsScalingInBothDirections() {
         HPAScalingRules off = rules("Disabled", 0, percent(100, 15));
         HorizontalPodAutoscalerBehavior frozen = new HorizontalPodAutoscalerBehavior(off, off);
 

@@ -65,7 +65,7 @@ class KedaControllerTest {
     }
 
     @Test
-    void makesAnHpaThatItOwnsAndThatFollowsTheTrigger() {
+    void createsAnOwnedHpaThatFollowsTheTrigger() {
         assertThat(world.hpa(HPA).getMetadata().getOwnerReferences().get(0).getKind())
                 .isEqualTo("ScaledObject");
         world.load.times(3, world.time.elapsed());
@@ -76,7 +76,7 @@ class KedaControllerTest {
     }
 
     @Test
-    void takesTheHpaAwayWhilePausedAndMakesItAgain() {
+    void deletesTheHpaWhilePausedAndRecreatesItAfterwards() {
         annotate("{\"autoscaling.keda.sh/paused\":\"true\"}");
         assertThat(hasHpa()).isFalse();
         world.load.times(3, world.time.elapsed());
@@ -91,7 +91,7 @@ class KedaControllerTest {
     }
 
     @Test
-    void holdsThePausedReplicas() {
+    void scalesToThePausedReplicas() {
         annotate("{\"autoscaling.keda.sh/paused-replicas\":\"4\"}");
 
         assertThat(world.replicas("cart")).isEqualTo(4);
@@ -99,7 +99,7 @@ class KedaControllerTest {
     }
 
     @Test
-    void makesTheHpaAgainWhenSomebodyDeletesIt() {
+    void recreatesADeletedHpa() {
         world.api.delete("kubectl", Kind.HPA, "shop", HPA, DeleteOptions.BACKGROUND);
         world.run(Duration.ofSeconds(1));
 

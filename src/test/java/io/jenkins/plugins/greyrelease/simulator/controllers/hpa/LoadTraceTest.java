@@ -13,7 +13,7 @@ class LoadTraceTest {
     }
 
     @Test
-    void isAStraightLineBetweenPointsAndFlatOutside() {
+    void interpolatesBetweenPointsAndIsConstantOutside() {
         LoadTrace trace = LoadTrace.of(Map.of(Duration.ofSeconds(10), 1000.0, Duration.ofSeconds(70), 2000.0));
 
         assertThat(at(trace, 0)).isEqualTo(1000);
@@ -23,7 +23,7 @@ class LoadTraceTest {
     }
 
     @Test
-    void multipliesFromAMomentOnUntilTheNextFactor() {
+    void aFactorAppliesUntilTheNextFactor() {
         LoadTrace spike =
                 LoadTrace.constant(500).times(3, Duration.ofSeconds(60)).times(1, Duration.ofSeconds(120));
 

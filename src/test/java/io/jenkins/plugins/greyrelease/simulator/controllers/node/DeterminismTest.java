@@ -29,7 +29,7 @@ class DeterminismTest {
     }
 
     @Test
-    void anotherSeedGivesAnotherOne() {
+    void aDifferentSeedGivesADifferentTrace() {
         assertThat(trace(7)).isNotEqualTo(trace(8));
     }
 }

@@ -67,7 +67,7 @@ class KubeletTest {
     }
 
     @Test
-    void aPodReadyAndThenCrashedIsNotReady() {
+    void aReadyPodBecomesUnreadyWhenItCrashes() {
         start(ImageBehaviour.NORMAL.crashesAfter(Duration.ofMinutes(1)));
         rig.advance(Duration.ofSeconds(30));
         assertThat(PodQueries.isReady(onlyPod())).isTrue();
@@ -81,7 +81,7 @@ class KubeletTest {
     @Test
     void theSecondPodOnANodeDoesNotPullAgain() {
         Rig small = new Rig(1, 1);
-        small.images.usual(ImageBehaviour.NORMAL.pullsIn(Duration.ofMinutes(1)));
+        small.images.setDefault(ImageBehaviour.NORMAL.pullsIn(Duration.ofMinutes(1)));
         small.create(deployment("cart", 1));
         assertThat(small.settles("cart")).isTrue();
         Duration before = small.time.elapsed();
@@ -149,7 +149,7 @@ class KubeletTest {
     }
 
     @Test
-    void aSilentNodeIsNoticedAfterFortySecondsAndItsPodsReplacedFiveMinutesLater() {
+    void aLostNodeIsDetectedAfter40SecondsAndEvicted5MinutesLater() {
         start(ImageBehaviour.NORMAL);
         rig.settles("cart");
         String node = PodQueries.node(onlyPod());

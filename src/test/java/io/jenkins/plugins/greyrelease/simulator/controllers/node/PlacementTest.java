@@ -24,7 +24,7 @@ class PlacementTest {
 
     private NodeState node(String name, String rack) {
         NodeState state = new NodeState();
-        state.is(new NodeBuilder()
+        state.setNode(new NodeBuilder()
                 .withNewMetadata()
                 .withName(name)
                 .addToLabels("kubernetes.io/hostname", name)
@@ -78,7 +78,7 @@ class PlacementTest {
     }
 
     @Test
-    void theEmptierNodeIsTaken() {
+    void theEmptierNodeIsChosen() {
         node("n1", "r1").add(pod("other", "8", "8Gi").build());
         node("n2", "r1");
 
@@ -94,7 +94,7 @@ class PlacementTest {
     }
 
     @Test
-    void noRoomSaysWhatIsMissingWhere() {
+    void insufficientResourcesAreReportedPerReason() {
         node("n1", "r1").add(pod("other", "16", "1Gi").build());
         node("n2", "r1").add(pod("big", "1", "64Gi").build());
 
@@ -103,20 +103,20 @@ class PlacementTest {
     }
 
     @Test
-    void aCordonedNodeTakesNothing() {
+    void aCordonedNodeIsUnschedulable() {
         NodeState node = node("n1", "r1");
         Node cordoned =
                 node.node().edit().editSpec().withUnschedulable(true).endSpec().build();
-        node.is(cordoned);
+        node.setNode(cordoned);
 
         assertThat(place(pod("a", "1", "1Gi").build()))
                 .isEqualTo(new Nowhere("0/1 nodes are available: 1 node(s) were unschedulable."));
     }
 
     @Test
-    void aTaintKeepsOffWhatDoesNotTolerateIt() {
+    void aTaintExcludesPodsWithoutAToleration() {
         NodeState node = node("n1", "r1");
-        node.is(node.node()
+        node.setNode(node.node()
                 .edit()
                 .editSpec()
                 .addNewTaint("NoSchedule", "gpu", null, "yes")
@@ -133,7 +133,7 @@ class PlacementTest {
     }
 
     @Test
-    void theNodeSelectorIsKept() {
+    void theNodeSelectorIsRespected() {
         node("n1", "r1");
         node("n2", "r2");
 
@@ -156,7 +156,7 @@ class PlacementTest {
     }
 
     @Test
-    void antiAffinityOfThoseThatAreThereCountsToo() {
+    void antiAffinityOfExistingPodsIsRespected() {
         node("n1", "r1").add(avoiding("one", "kubernetes.io/hostname").build());
 
         assertThat(place(pod("two", "1", "1Gi").build()))
@@ -172,13 +172,13 @@ class PlacementTest {
                 .withLabelSelector(Selector.of(Map.of("app", "cart")));
     }
 
-    private static Pod spread(TopologySpreadConstraintBuilder how, String version) {
+    private static Pod spread(TopologySpreadConstraintBuilder constraint, String version) {
         return pod("c", "1", "1Gi")
                 .editMetadata()
                 .addToLabels("pod-template-hash", version)
                 .endMetadata()
                 .editSpec()
-                .addToTopologySpreadConstraints(how.build())
+                .addToTopologySpreadConstraints(constraint.build())
                 .endSpec()
                 .build();
     }
@@ -193,7 +193,7 @@ class PlacementTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"DoNotSchedule", "ScheduleAnyway"})
-    void topologySpreadKeepsTheSkew(String whenUnsatisfiable) {
+    void topologySpreadRespectsMaxSkew(String whenUnsatisfiable) {
         node("n1", "r1").add(pod("a", "1", "1Gi").build());
         node("n2", "r2").add(large());
 
@@ -201,7 +201,7 @@ class PlacementTest {
     }
 
     @Test
-    void podsOfOtherVersionsDoNotCountWhereTheConstraintSaysSo() {
+    void matchLabelKeysExcludesPodsOfOtherVersions() {
         node("n1", "r1").add(spread(overRacks("DoNotSchedule"), "1"));
         node("n2", "r2").add(large());
 
@@ -210,7 +210,7 @@ class PlacementTest {
     }
 
     @Test
-    void aNodeWithoutTheLabelIsTheLastOrNone() {
+    void aNodeWithoutTheTopologyLabelIsExcludedOrRankedLast() {
         node("n1", null);
         assertThat(place(spread(overRacks("DoNotSchedule"), "1")))
                 .isEqualTo(new Nowhere("0/1 nodes are available: 1 node(s) didn't match pod topology spread constraints"
@@ -225,7 +225,7 @@ class PlacementTest {
     void aRackWhoseNodesAreCordonedIsStillTheEmptiest() {
         node("n1", "r1").add(pod("a", "1", "1Gi").build());
         NodeState cordoned = node("n2", "r2");
-        cordoned.is(new NodeBuilder(cordoned.node())
+        cordoned.setNode(new NodeBuilder(cordoned.node())
                 .editSpec()
                 .withUnschedulable(true)
                 .endSpec()
@@ -238,7 +238,7 @@ class PlacementTest {
     }
 
     @Test
-    void initContainersCountWhereTheyAskForMore() {
+    void initContainersCountIfTheyRequestMore() {
         Pod pod = pod("a", "1", "1Gi")
                 .editSpec()
                 .addNewInitContainer()

@@ -25,7 +25,7 @@ class PodTimesTest {
 
     @ParameterizedTest
     @CsvSource({"5, 10, 1, 12, 15", "5, 10, 1, 2, 5", "0, 2, 3, 3, 8", "0, 1, 1, 0, 0"})
-    void readyIsTheFirstProbeAfterTheProcessIsUp(int delay, int period, int successes, int up, int ready) {
+    void aContainerIsReadyAtTheFirstProbeAfterStartup(int delay, int period, int successes, int up, int ready) {
         assertThat(PodTimes.untilReady(probed(delay, period, successes), Duration.ofSeconds(up)))
                 .isEqualTo(Duration.ofSeconds(ready));
     }
@@ -68,13 +68,13 @@ class PodTimesTest {
     }
 
     @Test
-    void theEndTakesThePreStopSleepAndTheProcessItself() {
+    void terminationTakesThePreStopSleepPlusTheShutdownTime() {
         assertThat(PodTimes.untilGone(pod(30, "sh", "-c", "sleep 5"), Duration.ofSeconds(1)))
                 .isEqualTo(Duration.ofSeconds(6));
     }
 
     @Test
-    void theEndTakesTheWholeGraceAtMost() {
+    void terminationIsCappedAtTheGracePeriod() {
         assertThat(PodTimes.untilGone(pod(30, "true"), Duration.ofDays(1))).isEqualTo(Duration.ofSeconds(30));
     }
 }
