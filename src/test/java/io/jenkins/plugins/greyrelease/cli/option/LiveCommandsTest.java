@@ -14,11 +14,14 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests commands against clusters that are served over HTTP, like real clusters. Each test has its own app. */
 @Order(1)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class LiveCommandsTest {
     private static ServedClusters clusters;
 
@@ -75,7 +78,9 @@ class LiveCommandsTest {
         return new Running("| it runs", args.toArray(String[]::new));
     }
 
+    /** Runs first, because it expects an idle fleet and other tests leave releases in progress. */
     @Test
+    @Order(1)
     void releaseMatchesItsPlanAndPassesBatchesToItsCheck() {
         assertThat(grey("plan --against live --app shop/cart --image cart:2 --batches 1,rest"))
                 .as(shell.err())
