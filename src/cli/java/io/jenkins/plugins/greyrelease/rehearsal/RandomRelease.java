@@ -47,7 +47,7 @@ record RandomRelease(
      * @param call the call at which the process dies, starting at 1; the process survives if it makes fewer calls
      * @param away the downtime until the next process starts
      */
-    record Death(boolean writes, int call, Moment moment, Duration downtime) {}
+    record Death(boolean writes, int call, Moment moment, Duration away) {}
 
     /** The image of an app: version 1 runs before the release, and version 2 is released. */
     static String image(String app, int version) {

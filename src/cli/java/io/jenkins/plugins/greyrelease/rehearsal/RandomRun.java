@@ -93,7 +93,7 @@ final class RandomRun implements ReleaseHooks {
             process.dieAt(death.writes() ? Fault.WRITES : Fault.ANY, death.call(), death.moment());
             process.onDeath(() -> {
                 recorder.mark(null, Mark.Kind.FAULT, "the process that releases dies");
-                time.after(death.downtime(), this::start);
+                time.after(death.away(), this::start);
             });
         }
         Releases releases = engine.create(
