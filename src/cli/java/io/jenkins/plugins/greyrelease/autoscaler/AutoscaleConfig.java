@@ -17,7 +17,7 @@ import java.util.Set;
 /**
  * The configuration file of {@code grey autoscale}.
  *
- * @param every the polling interval for each app
+ * @param interval the polling interval for each app
  * @param apps at least one app, without duplicates
  */
 public record AutoscaleConfig(Duration interval, List<AutoscaledApp> apps) {

@@ -141,7 +141,7 @@ final class Autoscaler {
                 }));
     }
 
-    /** @param move null if scaling is blocked */
+    /** @param decision null if scaling is blocked */
     private record Seen(ScaledAppSnapshot objects, ScalingDecision decision) {}
 
     private ScalingDecision decide(ScaledAppSnapshot objects, List<MetricReading> readings) {

@@ -15,7 +15,7 @@ public sealed interface MetricReading {
      * @param target the positive per-pod target, in the metric's unit
      * @param sum the total usage of the measured pods, in the same unit
      * @param measured the number of pods included in {@code sum}, or {@link #WHOLE} for an app-wide metric
-     * @param silent the number of pods that have no sample or are not ready
+     * @param unmeasured the number of pods that have no sample or are not ready
      */
     record Measured(String policy, double target, double sum, int measured, int unmeasured) implements MetricReading {
 

@@ -15,8 +15,8 @@ import picocli.CommandLine.ParameterException;
  * interactive user is asked to confirm it, while a script only gets a warning in the log. A fleet may also require
  * confirmation of every release.
  *
- * @param asks whether the fleet requires a confirmation that no option has given
- * @param wonders whether to prompt the user about a likely mistake
+ * @param needsConfirmation whether the fleet requires a confirmation that no option has given
+ * @param confirmsLikelyMistakes whether to prompt the user about a likely mistake
  */
 record BeginQuestion(
         boolean needsConfirmation, boolean confirmsLikelyMistakes, BatchCheck terminal, Consumer<String> log) {

@@ -27,7 +27,7 @@ import picocli.CommandLine.Model.CommandSpec;
 /**
  * Runs one release from the command line, including its confirmation prompt, log and result.
  *
- * @param begin whether to skip the fleet's confirmation prompt
+ * @param skipsConfirmation whether to skip the fleet's confirmation prompt
  */
 record TerminalRelease(CommandSpec spec, FleetOptions clusters, CheckOptions check, boolean skipsConfirmation) {
 

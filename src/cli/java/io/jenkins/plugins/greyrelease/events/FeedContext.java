@@ -9,7 +9,7 @@ import java.util.function.Consumer;
  * The dependencies shared by all clusters in one process.
  *
  * @param serial the service's executor
- * @param broken receives a failure that ends the process
+ * @param onFatalError receives a failure that ends the process
  */
 record FeedContext(
         EventsService.Place place,

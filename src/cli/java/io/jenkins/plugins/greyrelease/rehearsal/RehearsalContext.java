@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param fleet the simulated clusters
  * @param services the fake external services
  * @param tickets the fake Jira
- * @param news sends notifications to fake receivers
+ * @param notifier sends notifications to fake receivers
  * @param registries the fake registries
  * @param scheduler virtual time
  * @param ids seeded

@@ -25,7 +25,7 @@ import java.util.function.Supplier;
  * @param gate answers {@code input} steps
  * @param voters answers approvals; if empty, {@code gate} answers on behalf of as many approvers as are needed
  * @param whenPaused decides how to continue when a release is paused
- * @param surroundings supplies a new copy of the pipeline options on each call, because a pipeline modifies them
+ * @param pipelineOptions supplies a new copy of the pipeline options on each call, because a pipeline modifies them
  * @param replay the command that repeats this rehearsal
  */
 public record RehearsalOptions(

@@ -7,7 +7,7 @@ package io.jenkins.plugins.greyrelease.approval;
  *     Jira Cloud
  * @param email the account's address; empty if unknown. It proves identity only in systems without user names, because
  *     other systems let users set their own address
- * @param shown the display name, for messages only, because users can choose it
+ * @param displayName the display name, for messages only, because users can choose it
  */
 public record Account(String name, String email, String displayName) {
 

@@ -6,7 +6,7 @@ import java.util.Set;
  * The local users that a commit author maps to.
  *
  * @param users the ids of all candidates; none of them may approve the change
- * @param sure whether the match rests on data that users cannot forge in a commit or in their own settings
+ * @param verified whether the match rests on data that users cannot forge in a commit or in their own settings
  */
 public record Identity(Set<String> users, boolean verified) {
     public Identity {

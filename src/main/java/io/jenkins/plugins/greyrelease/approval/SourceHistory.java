@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param running the commits from which the deployed version was built; empty if unknown
  * @param logged the Jenkins changelog entries since the last run that released, newest first; empty if some of those
  *     runs were deleted or no run has released
- * @param made the source commit recorded in the image; empty if the image has none
+ * @param imageCommit the source commit recorded in the image; empty if the image has none
  */
 public record SourceHistory(
         List<CommitHistory> checkouts,

@@ -32,7 +32,7 @@ public record CapacityReport(
     /**
      * The data read from one cluster.
      *
-     * @param whole whether the workloads cover all namespaces
+     * @param allNamespaces whether the workloads cover all namespaces
      * @param usage null if the metrics could not be read
      */
     record Read(String cluster, ClusterWorkloads workloads, boolean allNamespaces, ClusterUsage usage) {}

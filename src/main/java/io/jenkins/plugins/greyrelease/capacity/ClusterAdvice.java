@@ -7,7 +7,7 @@ import java.util.List;
  *
  * @param requests the total requests of all desired pods
  * @param limits the total limits; a pod without a limit counts with its request
- * @param whole whether the totals cover all namespaces
+ * @param allNamespaces whether the totals cover all namespaces
  * @param sharing pairs of apps that could share nodes
  */
 public record ClusterAdvice(

@@ -6,7 +6,7 @@ package io.jenkins.plugins.greyrelease.disruption;
  * @param app {@code shop/cart} for a Deployment, {@code shop/StatefulSet/db} for another controller
  * @param pods the number of scheduled pods
  * @param rack the rack with the most pods
- * @param there the number of pods on that rack
+ * @param podsOnRack the number of pods on that rack
  * @param unknown the number of pods on nodes without the rack label
  * @param missing the reason why the pods are not spread
  * @param state a note on the app's current state; may be empty

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
  * @param lease must be held for every write
  * @param logger receives human-readable lines
  * @param gracePeriod the termination grace period for evicted pods; if empty, each pod's own
- * @param look the reconcile function, which must run on {@code serial}
+ * @param reconcile the reconcile function, which must run on {@code serial}
  */
 record DrainContext(
         String id,

@@ -30,7 +30,7 @@ final class HeldPods {
      * The state of a waiting app.
      *
      * @param evicted the number of evicted pods so far; an increase counts as progress
-     * @param said whether a line has been logged
+     * @param logged whether a line has been logged
      * @param next the time of the next line if there is no progress
      */
     private record Held(Instant since, int evicted, boolean logged, Duration next) {}

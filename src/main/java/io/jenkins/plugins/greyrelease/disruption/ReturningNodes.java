@@ -55,7 +55,7 @@ final class ReturningNodes {
      *
      * @param boot the boot id; empty if unknown
      * @param daemons the UIDs of the DaemonSets that had pods on the node
-     * @param ill the DaemonSets among those whose pods were not ready
+     * @param unreadyDaemons the DaemonSets among those whose pods were not ready
      */
     private record Before(String uid, String boot, Set<String> daemons, Set<String> unreadyDaemons) {}
 

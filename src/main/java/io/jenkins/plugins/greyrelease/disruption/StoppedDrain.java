@@ -10,8 +10,8 @@ import java.util.TreeSet;
  * Decides what happens to the nodes of a stopped maintenance. Ready nodes are uncordoned. A node that is down stays
  * cordoned, because its state after it returns is unknown.
  *
- * @param open the nodes to unlabel and uncordon
- * @param closed the nodes that stay cordoned
+ * @param uncordoned the nodes to unlabel and uncordon
+ * @param stillCordoned the nodes that stay cordoned
  */
 record StoppedDrain(List<String> uncordoned, List<String> stillCordoned) {
 

@@ -50,7 +50,7 @@ public final class Replication {
         /**
          * The destination does not have the image.
          *
-         * @param why Harbor's status, and what the user can do
+         * @param reason Harbor's status, and what the user can do
          */
         record Missing(String reason) implements End {}
     }

@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 /**
  * A Harbor replication policy that transfers an image from one registry to another.
  *
- * @param keeper the Harbor that owns the policy: the source for a push policy, the destination for a pull policy
+ * @param owner the Harbor that owns the policy: the source for a push policy, the destination for a pull policy
  * @param policy replicates the image to the same path at the destination
  */
 public record SyncRoute(Harbor owner, HarborPolicy policy) {
@@ -19,7 +19,7 @@ public record SyncRoute(Harbor owner, HarborPolicy policy) {
      * The result of a search for a route.
      *
      * @param route the first matching policy in Harbor's order; the source is searched before the destination
-     * @param why if there is no route, the policies that were found instead, or why they could not be listed
+     * @param reason if there is no route, the policies that were found instead, or why they could not be listed
      */
     public record Search(Optional<SyncRoute> route, String reason) {}
 

@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param id a permanent identifier
  * @param name the username; empty in Jira Cloud
  * @param email empty if the plugin's account may not see it
- * @param shown the display name, which users can choose themselves
+ * @param displayName the display name, which users can choose themselves
  */
 public record JiraUser(String id, String name, String email, String displayName) {
     static JiraUser of(User user) {

@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
  *
  * <p>Concurrent updates for the same run and ticket would lose lines; see {@link KeyedMutex}.
  *
- * @param shown whether service desk customers may read the comments; other project types have no customers
+ * @param isPublic whether service desk customers may read the comments; other project types have no customers
  */
 record RunComments(JiraCalls calls, boolean cloud, boolean isPublic) {
     private static final DateTimeFormatter TIME =

@@ -7,9 +7,9 @@ import java.util.List;
  * A command to execute in a container of a running pod.
  *
  * @param container the container's name
- * @param words the program and its arguments, which no shell interprets
- * @param most the maximum number of bytes to keep from each of stdout and stderr
- * @param limit the timeout
+ * @param argv the program and its arguments, which no shell interprets
+ * @param maxOutputBytes the maximum number of bytes to keep from each of stdout and stderr
+ * @param timeout the timeout
  */
 public record PodCommand(
         String namespace, String pod, String container, List<String> argv, int maxOutputBytes, Duration timeout) {
@@ -22,7 +22,7 @@ public record PodCommand(
      *
      * @param output the standard output
      * @param errors the standard error
-     * @param cut whether the output was truncated
+     * @param truncated whether the output was truncated
      */
     public record Result(int exitCode, String output, String errors, boolean truncated) {}
 }

@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
  *
  * @param resource the kind's plural name, optionally with a subresource, such as {@code pods/eviction}
  * @param verbs one or more RBAC verbs, in display order
- * @param whole whether {@code update} is accepted in place of {@code patch}; see {@link Cluster#update}
- * @param why the text that follows "needed" in a message, such as {@code to count pods}
+ * @param acceptsUpdate whether {@code update} is accepted in place of {@code patch}; see {@link Cluster#update}
+ * @param reason the text that follows "needed" in a message, such as {@code to count pods}
  */
 public record Right(Kind<?> kind, String resource, List<String> verbs, boolean acceptsUpdate, String reason) {
     private static final String PATCH = "patch";

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * @param name the ClusterRole's name
  * @param file the file in {@code examples/rbac}
  * @param steps the Pipeline steps and {@code grey} commands that need the role
- * @param everywhere whether the role is needed cluster-wide, for example for cluster-scoped kinds
+ * @param clusterWide whether the role is needed cluster-wide, for example for cluster-scoped kinds
  */
 public record Role(String name, String file, List<String> steps, boolean clusterWide, List<Right> rights) {
 

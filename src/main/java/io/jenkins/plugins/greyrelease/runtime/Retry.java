@@ -8,9 +8,9 @@ import java.util.function.Supplier;
 /**
  * Retries a call after a transient failure, without blocking a thread.
  *
- * @param tries the maximum number of attempts, including the first
+ * @param maxAttempts the maximum number of attempts, including the first
  * @param pause the delay between attempts
- * @param passes tests whether a failure, unwrapped by {@link Causes}, is transient
+ * @param isTransient tests whether a failure, unwrapped by {@link Causes}, is transient
  */
 public record Retry(Scheduler scheduler, int maxAttempts, Duration pause, Predicate<Throwable> isTransient) {
 

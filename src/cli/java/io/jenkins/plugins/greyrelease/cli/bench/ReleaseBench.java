@@ -32,7 +32,7 @@ final class ReleaseBench {
     /**
      * The timings of one rollout.
      *
-     * @param whole from the request to the end
+     * @param total from the request to the end
      * @param first from the request to the first new pod
      * @param moved from the first new pod until only new pods run
      * @param pods the time during which new pods were starting

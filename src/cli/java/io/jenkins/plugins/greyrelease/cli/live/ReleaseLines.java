@@ -49,7 +49,7 @@ public final class ReleaseLines {
 
     /**
      * @param at the time of the first event in the line
-     * @param begins whether the line only announces the start of a batch
+     * @param isBatchStart whether the line only announces the start of a batch
      */
     private record Waits(Instant at, String line, boolean isBatchStart, Scheduler.Timer timer) {}
 

@@ -19,7 +19,7 @@ final class CertainEnd {
      * The way in which a script fails.
      *
      * @param status the exit code; empty if the shell uses its own code for a rejected substitution
-     * @param why the shell's error message; may be empty
+     * @param message the shell's error message; may be empty
      */
     record End(OptionalInt status, String message) {}
 

@@ -59,7 +59,7 @@ final class FileHost extends StepHost {
      * @param releases the engine
      * @param gate answers prompts
      * @param approval the limits on approvals
-     * @param begun the releases that the pipeline has started
+     * @param startedReleases the releases that the pipeline has started
      * @param tasks runs steps that do not release anything
      * @param verbose whether the log includes every write of a release
      * @param report records approvals, if a report was requested

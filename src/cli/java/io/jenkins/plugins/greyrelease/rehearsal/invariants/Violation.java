@@ -7,7 +7,7 @@ import java.time.Duration;
  *
  * @param invariant the invariant's name
  * @param at virtual time since the start
- * @param what a human-readable description of the actual and the expected state
+ * @param message a human-readable description of the actual and the expected state
  */
 public record Violation(String invariant, String cluster, Duration at, String message) {
     @Override

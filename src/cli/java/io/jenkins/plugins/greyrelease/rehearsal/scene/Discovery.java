@@ -57,11 +57,11 @@ public final class Discovery {
     /**
      * The result of a discovery run.
      *
-     * @param demands in the order of the steps, with those of release steps first
+     * @param releases in the order of the steps, with those of release steps first
      * @param clusters the names or {@code label:value} selectors that the other steps use
      * @param drained steps that drain nodes
      * @param moved steps that move apps to other clusters
-     * @param brought the images that steps copy to other registries, as the steps name them
+     * @param copiedImages the images that steps copy to other registries, as the steps name them
      */
     public record Found(
             List<ExpectedRelease> releases,

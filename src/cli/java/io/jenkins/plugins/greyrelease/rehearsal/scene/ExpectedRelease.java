@@ -13,8 +13,8 @@ import java.util.Optional;
  * @param image the new image; empty if the step has a manifest or rolls back
  * @param manifest the new Deployment, if the step has one
  * @param routes the routes whose weights the step sets, each as {@code HTTPRoute/cart}
- * @param more whether the step has configuration or a patch, in which case the image may stay the same
- * @param reads the ConfigMap that the app's pods must already read for that configuration, if any
+ * @param hasConfigOrPatch whether the step has configuration or a patch, in which case the image may stay the same
+ * @param requiredConfigMap the ConfigMap that the app's pods must already read for that configuration, if any
  */
 public record ExpectedRelease(
         String namespace,

@@ -19,7 +19,7 @@ import java.util.Optional;
  *
  * @param name the name of all the app's objects
  * @param container the name of the only container
- * @param reads a ConfigMap that the pods read, if any
+ * @param configMap a ConfigMap that the pods read, if any
  */
 public record MadeUpApp(String namespace, String name, String container, String image, Optional<String> configMap) {
     /** The number of pods of a generated app. */

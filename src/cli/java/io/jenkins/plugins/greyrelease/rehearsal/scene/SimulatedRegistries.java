@@ -56,7 +56,7 @@ public final class SimulatedRegistries {
     /**
      * The location of a base image.
      *
-     * @param madeUp whether no fake registry had the image, so that a placeholder was added
+     * @param generated whether no fake registry had the image, so that a placeholder was added
      */
     public record Base(ImageLocation place, boolean generated) {}
 

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  * The version of an app that the other clusters run, for a cluster that missed their release.
  *
  * @param image the image of the app's main container; empty if the clusters differ
- * @param words a human-readable list of each cluster's image
+ * @param description a human-readable list of each cluster's image
  */
 public record VersionOfOthers(Optional<String> image, String description) {
 

@@ -33,8 +33,8 @@ public sealed interface FaultEffect {
     /**
      * Adds latency. A call that exceeds the client's timeout fails, but its write may still be applied later.
      *
-     * @param there the extra latency of the request
-     * @param back the extra latency of the response
+     * @param requestDelay the extra latency of the request
+     * @param responseDelay the extra latency of the response
      */
     record Delay(Duration requestDelay, Duration responseDelay) implements FaultEffect {}
 }

@@ -8,7 +8,7 @@ import java.util.TreeSet;
  *
  * @param name such as {@code robot$release}
  * @param secret the password
- * @param may the permissions: {@link #PULL}, {@link #PUSH}, {@link #REPLICATE}, {@link #SCAN}
+ * @param permissions the permissions: {@link #PULL}, {@link #PUSH}, {@link #REPLICATE}, {@link #SCAN}
  */
 public record RegistryAccount(String name, String secret, Set<String> permissions) {
     /** Permission to read images and their Harbor metadata. */

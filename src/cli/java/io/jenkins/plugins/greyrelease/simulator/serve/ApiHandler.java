@@ -45,7 +45,7 @@ final class ApiHandler implements HttpHandler {
      * State shared by all clusters of a served fleet.
      *
      * @param token the bearer token that requests must carry
-     * @param writing the executor that writes responses
+     * @param writeExecutor the executor that writes responses
      */
     record Served(RealTime time, JsonNode version, String token, Executor writeExecutor) {
         @Override

@@ -17,7 +17,7 @@ final class EventFeed<T> extends WatchFeed implements WatchListener<T> {
     /**
      * The watch options that the client requested.
      *
-     * @param form converts objects to the requested format
+     * @param format converts objects to the requested format
      */
     record Wish(boolean bookmarks, FieldFilter filter, UnaryOperator<JsonNode> format) {}
 

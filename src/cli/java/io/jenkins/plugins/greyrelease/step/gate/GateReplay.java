@@ -15,8 +15,8 @@ import java.util.function.Consumer;
  * The verdict that {@code metricGate} would have reached at a past time.
  *
  * @param verdict the verdict as in the step's result
- * @param leads the resulting action: {@code fail}, {@code unstable} or {@code continue}
- * @param words a human-readable description
+ * @param action the resulting action: {@code fail}, {@code unstable} or {@code continue}
+ * @param description a human-readable description
  * @param after the time from the start of the gate to its verdict
  * @param counted the counts up to the verdict
  */

@@ -24,7 +24,8 @@ import java.util.Optional;
  * @param selector matches the app's pods, including the canary's
  * @param labels the labels of the current pod template
  * @param replicas the desired replicas including the canary, on which Kubernetes bases percentages
- * @param fewest the autoscaler's minimum, or else {@code replicas}; the budget must still allow a drain at this size
+ * @param minReplicas the autoscaler's minimum, or else {@code replicas}; the budget must still allow a drain at this
+ *     size
  */
 record GuardedApp(
         HasMetadata object,

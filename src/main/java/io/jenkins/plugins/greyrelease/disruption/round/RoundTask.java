@@ -35,11 +35,11 @@ public record RoundTask(List<Node> nodes, List<Tenant> tenants, List<Allowance> 
      *
      * @param name unique, including the namespace
      * @param node the current node
-     * @param wants the pod's requests, including one pod slot
+     * @param requests the pod's requests, including one pod slot
      * @param budgets the ids of the budgets that cover the pod, including those of its app
      * @param nodes the nodes that its selector, affinity and tolerations allow; empty if all
      * @param inRack whether a hard topology spread constraint keeps it in its rack
-     * @param apart an anti-affinity key; pods with the same non-empty key never share a node
+     * @param antiAffinityKey an anti-affinity key; pods with the same non-empty key never share a node
      */
     public record Tenant(
             String name,
@@ -58,7 +58,7 @@ public record RoundTask(List<Node> nodes, List<Tenant> tenants, List<Allowance> 
      * The limit of a budget.
      *
      * @param id must be unique
-     * @param atOnce the number of pods that may be evicted at once when all are healthy; 0 is treated as 1
+     * @param maxUnavailable the number of pods that may be evicted at once when all are healthy; 0 is treated as 1
      */
     public record Allowance(String id, int maxUnavailable) {}
 }

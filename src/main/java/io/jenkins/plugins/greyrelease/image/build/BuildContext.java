@@ -18,7 +18,7 @@ import java.util.function.Function;
  * @param layers makes layers on the machine that has the files; fails with a {@code LayerException} that lists all
  *     errors
  * @param log receives progress messages, on any thread
- * @param halt cancels the build
+ * @param cancellation cancels the build
  */
 public record BuildContext(
         Function<ImageRef, Optional<ImageLocation>> bases,

@@ -27,7 +27,7 @@ public sealed interface CopyOutcome<R> {
     /**
      * The copy was not started.
      *
-     * @param because the name of the upstream registry that failed to get the image
+     * @param failedUpstream the name of the upstream registry that failed to get the image
      */
     record NotTried<R>(Link link, String failedUpstream) implements CopyOutcome<R> {}
 }

@@ -9,7 +9,7 @@ import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 /**
  * The cluster in which a build runs.
  *
- * @param where the namespace, builder image and resources
+ * @param spec the namespace, builder image and resources
  * @param registries the builder gets the credentials of those that the build uses
  * @param run the id of the run that owns the build; unchanged after a restart
  */

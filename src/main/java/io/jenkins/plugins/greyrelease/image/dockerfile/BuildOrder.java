@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * created.
  *
  * @param run the id of the run that owns the build; each run has its own Job
- * @param where the namespace, builder image and resources
+ * @param spec the namespace, builder image and resources
  * @param context a {@code tar.gz} of the files that the Dockerfile may copy
  * @param target the destination of the image, with the tag that it will get
  * @param labels the image's labels

@@ -25,7 +25,7 @@ import java.util.Set;
  * Derives the state of a build from its Job, pods and events. For a blocked or failed build, it explains the cause and
  * the remedy.
  *
- * @param where the requested build settings
+ * @param spec the requested build settings
  */
 record JobReader(BuildsSpec spec) {
     /** Waiting reasons that are permanent. A pull that fails for another reason may still succeed. */

@@ -6,7 +6,7 @@ sealed interface JobState {
     /**
      * The container has not started.
      *
-     * @param why a human-readable reason; empty if nothing blocks the start
+     * @param reason a human-readable reason; empty if nothing blocks the start
      * @param hope whether waiting can help
      */
     record Waits(String reason, Hope hope) implements JobState {}

@@ -25,9 +25,9 @@ import java.util.zip.ZipOutputStream;
  * If the manifest has such attributes, the application is started through a small jar that repeats them.
  *
  * @param mainClass the main class in the manifest; empty if there is none
- * @param said the attributes that Java honours only inside a jar
+ * @param attributes the attributes that Java honours only inside a jar
  * @param releases the files for specific Java versions
- * @param beside the jar's directory, which has the other jars that its Class-Path may list
+ * @param jarDirectory the jar's directory, which has the other jars that its Class-Path may list
  */
 public record StartJar(
         String mainClass, Map<Name, String> attributes, List<FoundFile> releases, Optional<Path> jarDirectory) {

@@ -39,7 +39,7 @@ final class TarHeaders {
      * An entry of a layer.
      *
      * @param path without a leading or trailing slash
-     * @param sameAs the target of a hard link; otherwise empty
+     * @param hardLinkTarget the target of a hard link; otherwise empty
      */
     record Header(String path, FileNode node, String hardLinkTarget) {}
 

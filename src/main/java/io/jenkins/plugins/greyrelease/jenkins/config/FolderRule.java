@@ -6,7 +6,7 @@ import java.util.List;
  * The rule of one of a job's parent folders.
  *
  * @param folder the full name of the folder
- * @param says the folder's restriction; an empty restriction if it has none
+ * @param restriction the folder's restriction; an empty restriction if it has none
  */
 record FolderRule(String folder, Standing status, Restricted restriction) {
     private static final String REVIEW_HINT =

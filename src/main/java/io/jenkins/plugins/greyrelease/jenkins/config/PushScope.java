@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * The registries and registry projects that jobs may push to.
  *
- * @param places registry names, each optionally followed by a slash and a path prefix; {@code *} matches any registry
+ * @param prefixes registry names, each optionally followed by a slash and a path prefix; {@code *} matches any registry
  */
 record PushScope(List<String> prefixes) {
     private static final String ANY = "*";

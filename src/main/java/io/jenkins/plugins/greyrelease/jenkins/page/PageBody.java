@@ -31,8 +31,8 @@ import java.util.TreeMap;
  * @param releases in display order
  * @param questions the pending inputs
  * @param elsewhere releases in progress that have their own pages
- * @param mayCome whether more releases may start
- * @param none the text to show if there is no release
+ * @param moreExpected whether more releases may start
+ * @param emptyText the text to show if there is no release
  */
 record PageBody(
         List<ReleaseView> releases,

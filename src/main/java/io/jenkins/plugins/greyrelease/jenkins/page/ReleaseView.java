@@ -22,9 +22,9 @@ import java.util.stream.Collectors;
  * @param id the ID of the managed release; valid as an HTML ID
  * @param step the step's name
  * @param run a link to the run that started the release, or null to hide it
- * @param begun when the step started the release
+ * @param startedAt when the step started the release
  * @param picture the current status
- * @param recording the timeline so far
+ * @param timeline the timeline so far
  * @param now the time since the start, which determines the end of the charts
  * @param checksLeft see {@link io.jenkins.plugins.greyrelease.release.Release#checksLeft}
  * @param outcome empty until the release has ended

@@ -6,10 +6,10 @@ import java.util.Set;
 /**
  * The data about the current user that is needed to render a page.
  *
- * @param steerable the IDs of the releases that the user may control
+ * @param controllable the IDs of the releases that the user may control
  * @param crumbField the name of the form field for the CSRF crumb; empty if no crumb is needed
  * @param reader the language and time zone
- * @param everything whether to chart all clusters instead of only the most important ones
+ * @param allCharts whether to chart all clusters instead of only the most important ones
  */
 record Viewer(Set<String> controllable, String crumbField, String crumb, PageReader reader, boolean allCharts) {
     Viewer {

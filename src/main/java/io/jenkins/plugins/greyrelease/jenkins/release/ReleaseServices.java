@@ -14,7 +14,7 @@ import java.util.function.UnaryOperator;
  * The services that all releases of a controller share. The suppliers return the current configuration.
  *
  * @param services the clients of Prometheus and other external services
- * @param news sends notifications
+ * @param notifier sends notifications
  * @param pages maps a run ID to the URL of its page, or to an empty string if unknown
  */
 record ReleaseServices(

@@ -41,7 +41,7 @@ final class TaskEnvironment implements StepEnvironment {
      * The services that all tasks of a controller share. The suppliers return the current configuration.
      *
      * @param services supplies the Jira and SonarQube clients
-     * @param news sends notifications
+     * @param notifier sends notifications
      * @param releases finds the release that encloses a step
      */
     record Controller(

@@ -6,7 +6,7 @@ import java.util.Map;
 /**
  * One request to the API server.
  *
- * @param doing describes the operation in messages
+ * @param operation describes the operation in messages
  * @param path the path including the query
  * @param body null if there is none
  * @param headers headers in addition to the common ones

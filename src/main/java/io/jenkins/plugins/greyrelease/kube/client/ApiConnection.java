@@ -96,7 +96,7 @@ final class ApiConnection implements AutoCloseable {
     }
 
     /**
-     * @param again whether the call may be resent with new credentials
+     * @param mayReauthenticate whether the call may be resent with new credentials
      * @param refusedStreams how many times the server has refused the call's stream
      */
     private record Sending<R>(

@@ -14,7 +14,7 @@ import okio.Okio;
  * Cancels responses that are larger than any API server would send, because responses are read into memory. It counts
  * uncompressed bytes. Watches and logs are not limited here; see {@link LineStream}.
  *
- * @param most the maximum response size in bytes
+ * @param maxBytes the maximum response size in bytes
  */
 record BoundedAnswers(long maxBytes) implements Interceptor {
     /** Twice the size of a single list of 5,000 pods of 25 KB each. */

@@ -76,7 +76,7 @@ final class ListPages<T extends HasMetadata> {
         return path + (path.contains("?") ? "&" : "?") + query;
     }
 
-    /** @param more the continue token; empty on the last page */
+    /** @param continuation the continue token; empty on the last page */
     private record Page<T extends HasMetadata>(Listing<T> listing, String continuation) {}
 
     private Page<T> page(JsonNode answer) throws IOException {

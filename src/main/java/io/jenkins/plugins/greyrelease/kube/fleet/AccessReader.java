@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 /**
  * Parses a cluster's connection settings.
  *
- * @param credentials the name of the key that holds the credentials ID
- * @param needed whether connection settings are required
+ * @param credentialsKey the name of the key that holds the credentials ID
+ * @param required whether connection settings are required
  */
 record AccessReader(String credentialsKey, boolean required) {
     private static final Pattern URL =

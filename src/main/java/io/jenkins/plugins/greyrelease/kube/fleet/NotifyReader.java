@@ -13,7 +13,7 @@ import java.util.SortedMap;
 /**
  * Parses the notification destinations.
  *
- * @param credentials the key that names them
+ * @param credentialsKey the key that names them
  * @param signingField the key that names the secret
  */
 record NotifyReader(String credentialsKey, String signingField) {

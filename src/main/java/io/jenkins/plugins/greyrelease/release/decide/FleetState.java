@@ -23,7 +23,7 @@ import java.util.Set;
  * @param plan the plan for the current desired pod counts
  * @param intent the direction of the release
  * @param pause why the release is paused; empty if it is not
- * @param standings the progress of each cluster, in plan order
+ * @param progressByCluster the progress of each cluster, in plan order
  * @param groups in plan order
  * @param soaked the completed soaks
  * @param checks per cluster, the share that a check has set and the end of the soak

@@ -9,7 +9,7 @@ import java.util.Set;
  *
  * @param desired the app's desired pod count in the cluster
  * @param reached the highest batch that was at full size and serving; 0 if none
- * @param told whether the cluster's own labels record that the whole release is rolling back
+ * @param rollbackLabelled whether the cluster's own labels record that the whole release is rolling back
  * @param entered the wave in which the canary first got pods; 0 if none yet, -1 if that was before this process
  */
 public record RolloutProgress(

@@ -14,7 +14,7 @@ import java.util.Map;
  *
  * @param clusters the clusters of the waves, in order
  * @param passed how many waves have passed their check
- * @param left whether only this group rolls back, because of {@code onFailure: continue}
+ * @param abandoned whether only this group rolls back, because of {@code onFailure: continue}
  */
 public record WaveGroup(List<String> clusters, int passed, boolean abandoned) {
     public WaveGroup {

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  * Changes nothing, because all writes are server-side dry runs.
  *
  * @param plan the plan, with the hash that the release would have; empty if the release would be rejected
- * @param underWay the ID of the release that would be resumed; empty for a new release
+ * @param resumedRelease the ID of the release that would be resumed; empty for a new release
  * @param remarks the target of a rollback, and the clusters that pull the new images from another registry, allow
  *     missing pods, or differ from the manifest outside the pod template
  * @param fromElsewhere images that have no tag or come from another repository than the running ones

@@ -9,8 +9,8 @@ import java.util.Optional;
  *
  * @param batch the current batch, counted from 1; 0 if none has started
  * @param batches the total number of batches; 0 if unknown
- * @param fresh pods of the new version
- * @param old pods of the old version
+ * @param newPods pods of the new version
+ * @param oldPods pods of the old version
  * @param waiting what the release is waiting for; empty if it has ended or not started in the cluster
  * @param silent present if the cluster is unreachable, in which case the data may be stale
  * @param failing pods that are not ready

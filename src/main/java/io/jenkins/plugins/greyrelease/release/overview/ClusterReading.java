@@ -25,7 +25,7 @@ public record ClusterReading(
      * An outage: the cluster does not respond, or responds with errors.
      *
      * @param since the start as observed by this process
-     * @param why the error; empty if there has been no response yet
+     * @param reason the error; empty if there has been no response yet
      */
     public record Silence(Instant since, String reason) {
         /**

@@ -8,9 +8,9 @@ import java.util.Optional;
  * The process that owns a release, according to its Lease.
  *
  * @param holder the controller or machine, the run, and a process nonce; empty if there is no holder
- * @param lastSign the time of the last renewal as observed locally, or by the holder's clock on the first read
- * @param lasts the lease duration
- * @param hidden since when the cluster has been unreachable; empty if it is reachable
+ * @param lastRenewal the time of the last renewal as observed locally, or by the holder's clock on the first read
+ * @param leaseDuration the lease duration
+ * @param unreachableSince since when the cluster has been unreachable; empty if it is reachable
  */
 public record Driver(
         String holder, Optional<Instant> lastRenewal, Duration leaseDuration, Optional<Instant> unreachableSince) {

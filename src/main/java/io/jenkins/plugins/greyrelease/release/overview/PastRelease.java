@@ -25,9 +25,9 @@ import java.util.stream.Stream;
  * @param release the release ID
  * @param begun the start time, or the time of the oldest remaining line
  * @param by the requester; empty if unknown
- * @param what the images and plan; empty if the first lines have been dropped
+ * @param beginning the images and plan; empty if the first lines have been dropped
  * @param clusters the current or final stage of each changed cluster
- * @param deeds user actions during the release: votes, pauses, promotions, rollbacks
+ * @param actions user actions during the release: votes, pauses, promotions, rollbacks
  * @param end empty if the release has not ended or its end was not recorded
  */
 public record PastRelease(

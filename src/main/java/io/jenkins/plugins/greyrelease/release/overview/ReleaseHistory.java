@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
  * The releases and other actions on apps that the clusters' records still contain.
  *
  * @param releases the oldest first
- * @param deeds actions outside of releases, the oldest first
+ * @param actions actions outside of releases, the oldest first
  * @param errors the error of each cluster that did not respond and whose data is missing
  */
 public record ReleaseHistory(List<PastRelease> releases, List<AppDeed> actions, Map<String, String> errors) {

@@ -75,7 +75,7 @@ public final class ReleaseStart {
          * Some clusters are unreachable or return errors, so the release can neither start nor resume now.
          *
          * @param clusters the affected clusters
-         * @param underWay whether the release is in progress in the other clusters, or is known to have started
+         * @param inProgress whether the release is in progress in the other clusters, or is known to have started
          */
         record Unanswered(List<Message> problems, List<String> clusters, boolean inProgress) implements Result {}
 
@@ -87,7 +87,7 @@ public final class ReleaseStart {
          *
          * @param plan value of {@code ReleaseLabels.PLAN}
          * @param back why the release rolls back from the start; empty if it does not
-         * @param leftOut the excluded clusters
+         * @param excluded the excluded clusters
          * @param nothing why no cluster has anything to do; empty unless the reason is more specific than "the version
          *     already runs"
          */

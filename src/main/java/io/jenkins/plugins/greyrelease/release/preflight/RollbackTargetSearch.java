@@ -51,7 +51,7 @@ final class RollbackTargetSearch {
         /**
          * The specification with the resolved target.
          *
-         * @param nothing why there is nothing to do; empty if there is work
+         * @param noOpReason why there is nothing to do; empty if there is work
          */
         record Spec(ReleaseSpec spec, String noOpReason) implements Found {}
 

@@ -37,7 +37,7 @@ import java.util.regex.Pattern;
  *     reach the owner
  * @param missed clusters with the labels of a release that continued or ended without them
  * @param others clusters that have the app but no release of it
- * @param silent the errors of clusters that could not be read
+ * @param unreachable the errors of clusters that could not be read
  */
 public record ReleasesUnderWay(
         List<Locked> locked,
@@ -63,7 +63,7 @@ public record ReleasesUnderWay(
      * A cluster in which the release is in progress.
      *
      * @param release the release ID
-     * @param goesBack whether the labels record a rollback
+     * @param rollsBack whether the labels record a rollback
      * @param paused the human-readable pause reason from the labels; empty if not paused
      * @param request the specification, if the record has it and it matches the plan label
      * @param ended whether the release has finished in this cluster, so that only the Lease shows that it still has an

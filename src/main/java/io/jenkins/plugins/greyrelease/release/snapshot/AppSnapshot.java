@@ -25,13 +25,13 @@ import java.util.Set;
  * @param autoscalers HPAs that target the app
  * @param scaledObjects KEDA ScaledObjects that target the app
  * @param routes the routes of the namespace, if the release sets weights
- * @param refused objects such as {@code replicaset/cart-x7f2-5d8f} whose last write by this process was rejected with
+ * @param rejected objects such as {@code replicaset/cart-x7f2-5d8f} whose last write by this process was rejected with
  *     FORBIDDEN or INVALID; a decision repeats such a write only if there is no alternative
  * @param now monotonic time of the read
  * @param progressedAt monotonic time of the last progress in the current slice (pods or writes), for the deadline
  * @param live whether everything was just read from the API server rather than from caches
- * @param answered the last value of {@code ReleaseLabels.ASKED} that this process has executed or rejected; empty if
- *     none
+ * @param handledCommand the last value of {@code ReleaseLabels.ASKED} that this process has executed or rejected; empty
+ *     if none
  */
 public record AppSnapshot(
         Optional<? extends HasMetadata> stable,
@@ -76,7 +76,7 @@ public record AppSnapshot(
     /**
      * The fields of a snapshot that are not objects of the cluster.
      *
-     * @param heard see {@link AppRoutes#reportedEpochs}
+     * @param gatewayEpochs see {@link AppRoutes#reportedEpochs}
      */
     public record Frame(
             Set<String> refused,

@@ -10,8 +10,8 @@ import java.util.Optional;
  *
  * @param events its lines, the oldest first
  * @param clusters the clusters of the newest release; empty if not recorded
- * @param leftOut clusters that were excluded from releases of the app
- * @param begun the origin of the newest release, as {@link ReleaseOrigin} writes it; empty if unknown
+ * @param excluded clusters that were excluded from releases of the app
+ * @param originJson the origin of the newest release, as {@link ReleaseOrigin} writes it; empty if unknown
  */
 public record AppRecord(
         List<RecordedEvent> events, List<String> clusters, List<ExcludedCluster> excluded, String originJson) {

@@ -11,7 +11,7 @@ import java.util.Optional;
  * The response to a {@link CommandLabel}, as stored in the cluster's record.
  *
  * @param done whether the command was executed; if not, nothing was changed
- * @param words the human-readable response
+ * @param description the human-readable response
  */
 public record CommandAnswer(boolean done, String description) {
     /** The key of the response in a record line. */

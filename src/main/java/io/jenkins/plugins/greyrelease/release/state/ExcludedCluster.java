@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
  *
  * @param release the release ID; if empty, any release found in the cluster
  * @param at the time of the exclusion
- * @param why who excluded the cluster, or the reason
+ * @param reason who excluded the cluster, or the reason
  */
 public record ExcludedCluster(String cluster, String release, Instant at, String reason) {
     /** The ConfigMap key in the record. */

@@ -21,7 +21,7 @@ import java.time.Duration;
  * @param surgeLimits the maximum number of pods above and below the desired count
  * @param minReady how long a pod must be ready before it counts
  * @param maxReplicas the autoscaler's upper bound, or {@link Integer#MAX_VALUE} without one
- * @param expects the template hash that stable must have when this release locks it, as seen by preflight or as
+ * @param expectedHash the template hash that stable must have when this release locks it, as seen by preflight or as
  *     released; if empty, any. A mismatch means that another client made a change that the release would undo
  * @param applied the field names of the release's manifest, see {@code LastApplied}; empty without a manifest
  * @param podLimits as requested; {@code surge} and {@code surgeLimits} are the values resolved for this cluster

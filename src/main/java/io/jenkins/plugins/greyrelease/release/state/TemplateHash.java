@@ -43,7 +43,7 @@ public final class TemplateHash {
     /**
      * The canonical form of a template.
      *
-     * @param before the format 1 hash of the same text
+     * @param format1Hash the format 1 hash of the same text
      * @param misread the format 1 hash of the template when read from a cluster, with misread file modes
      */
     private record Canonical(String text, String hash, String format1Hash, String misread) {}

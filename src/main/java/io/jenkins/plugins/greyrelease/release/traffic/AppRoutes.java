@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 /**
  * One release's view of the routes and Services of an app in one cluster.
  *
- * @param heard for each route name, the epoch that each gateway pod last reported (see {@link RouteProbe}), or an empty
- *     string for a pod that has not reported one
+ * @param reportedEpochs for each route name, the epoch that each gateway pod last reported (see {@link RouteProbe}), or
+ *     an empty string for a pod that has not reported one
  * @param since the monotonic time at which this process last observed a change to {@link #state}
  * @param copiedAt the monotonic time at which this process last observed a policy copy being created or deleted
  */

@@ -68,7 +68,7 @@ public final class ProxyRules implements TrafficBackend<ConfigMap> {
                 : e.getMessage();
     }
 
-    /** @param wrong the parse error, if the text is invalid */
+    /** @param parseError the parse error, if the text is invalid */
     private record Rules(ConfigMap object, VersionNames names, RulesText text, Optional<String> parseError)
             implements TrafficRoute<ConfigMap> {
         @Override

@@ -28,15 +28,15 @@ import java.util.Optional;
  *
  * @param member the cluster as configured when the release started or resumed
  * @param selector the selector of the app's pods
- * @param fresh the new template, or empty if it is unknown and not needed
- * @param old the previous template, or empty if it is not in the history
+ * @param newTemplate the new template, or empty if it is unknown and not needed
+ * @param oldTemplate the previous template, or empty if it is not in the history
  * @param limits the effective limits
- * @param standing the release's progress in this cluster
+ * @param progress the release's progress in this cluster
  * @param pods the pod counts when the release was resumed, or empty if it was not in progress in this cluster
  * @param check the highest batch that has started, and the progress of its check
- * @param already whether the cluster ran the new version before the release started
+ * @param alreadyReleased whether the cluster ran the new version before the release started
  * @param pause the pause reason from the labels, or empty if the release is not paused
- * @param backAll whether the labels indicate that the whole release is rolling back
+ * @param rollsBackAll whether the labels indicate that the whole release is rolling back
  * @param refusal the reasons, if any, why preflight rejects this cluster while the release is in progress elsewhere
  * @param unproven warnings about conditions that preflight could not verify
  * @param notApplied fields outside the pod template that differ between the manifest and this cluster

@@ -37,9 +37,9 @@ public record TicketVotes(String issue, List<String> approved, List<String> decl
     /**
      * The context for one poll of the ticket.
      *
-     * @param asked the approval whose question the ticket shows, and to which its status changes apply
+     * @param approval the approval whose question the ticket shows, and to which its status changes apply
      * @param since when the question was posted, by Jira's clock
-     * @param own the plugin's Jira account, whose changes are not votes
+     * @param ownAccount the plugin's Jira account, whose changes are not votes
      * @param accounts see {@link ExternalServices#accounts}
      * @param now the current time by the local clock
      */

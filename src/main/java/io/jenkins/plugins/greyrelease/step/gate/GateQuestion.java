@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
  * The approval request of a gate that leaves the decision to a user. It is stored, so that the gate does not measure
  * again after a restart.
  *
- * @param words a human-readable description of the findings
+ * @param description a human-readable description of the findings
  * @param result the findings for scripts
  */
 record GateQuestion(String description, Map<String, String> result) {

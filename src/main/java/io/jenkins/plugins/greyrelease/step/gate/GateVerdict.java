@@ -11,8 +11,8 @@ import java.util.concurrent.CompletableFuture;
  * The final verdict of a gate that compares versions.
  *
  * @param name the identifier for scripts
- * @param leads the resulting action
- * @param why a human-readable reason
+ * @param action the resulting action
+ * @param reason a human-readable reason
  * @param advice a hint for whoever configures the gate; it is logged, but not shown to approvers
  */
 record GateVerdict(String name, GateEnd action, String reason, String advice) {

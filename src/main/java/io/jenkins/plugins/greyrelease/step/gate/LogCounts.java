@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 /**
  * Counts the matching log lines and the restarts of both versions.
  *
- * @param places the logs of each cluster
+ * @param clusterLogs the logs of each cluster
  * @param onTooFew the action if there is too little data
  */
 record LogCounts(List<VersionLogs> clusterLogs, BatchTraffic traffic, GateEnd onTooFew) implements GateWatch.Source {

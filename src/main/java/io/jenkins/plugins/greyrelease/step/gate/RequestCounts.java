@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 /**
  * Counts the requests of both versions.
  *
- * @param places the metrics of each cluster
+ * @param clusterMetrics the metrics of each cluster
  * @param since when the gate started
  * @param clock the time at which to read the counters, or empty for the current time
  * @param traffic by cluster

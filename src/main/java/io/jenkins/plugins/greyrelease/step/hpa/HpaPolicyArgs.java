@@ -35,7 +35,7 @@ import java.util.stream.Stream;
  * @param clusters names or {@code label:value}, in order; if empty, all clusters that run the app
  * @param shrink whether a maximum below the number of running pods may remove pods
  * @param dryRun whether to only log the changes
- * @param doubts warnings about suspicious arguments
+ * @param warnings warnings about suspicious arguments
  */
 public record HpaPolicyArgs(
         HpaPolicy policy, List<String> clusters, Shrink shrink, boolean dryRun, List<String> warnings)

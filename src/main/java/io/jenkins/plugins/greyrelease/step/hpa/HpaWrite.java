@@ -20,8 +20,8 @@ import java.util.concurrent.CompletableFuture;
 /**
  * A planned write of an autoscaler, with the result of its server-side dry run.
  *
- * @param present the existing HPA, if any
- * @param wanted the HPA to write
+ * @param existing the existing HPA, if any
+ * @param desired the HPA to write
  * @param running the app's current desired number of pods
  * @param changes one line for each field that would change; empty if no write is needed
  * @param remarks notes for the user

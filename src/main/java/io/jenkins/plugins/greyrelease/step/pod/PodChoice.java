@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 /**
  * The pod chosen for isolation.
  *
- * @param where the state of the pod's cluster
+ * @param surroundings the state of the pod's cluster
  */
 record PodChoice(PodSurroundings surroundings, Pod pod) {
     private static final int MAX_LISTED = 10;

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  * A snapshot of an app's pods in one cluster, and of all objects that select pods in its namespace.
  *
  * @param pods the app's pods that one of its ReplicaSets owns and that have not ended
- * @param wantedPods the sum of {@code spec.replicas} of those ReplicaSets
+ * @param desiredPods the sum of {@code spec.replicas} of those ReplicaSets
  * @param namespacePods all pods of the namespace that have not ended and are not isolated
  * @param isolated the app's pods that are already isolated
  * @param finders all pod selectors in the namespace

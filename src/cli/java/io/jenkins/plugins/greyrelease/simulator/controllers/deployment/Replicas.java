@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * The ReplicaSets of a Deployment.
  *
- * @param newOne the ReplicaSet with the Deployment's template, or null
+ * @param newSet the ReplicaSet with the Deployment's template, or null
  * @param old all others, oldest first
  */
 record Replicas(ReplicaSet newSet, List<ReplicaSet> old) {

@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * The behaviour of a container in a run-once pod ({@code restartPolicy: Never}), such as a Job's pod.
  *
- * @param takes the run time
+ * @param duration the run time
  * @param exitCode 0 for success
  * @param reason the reason that the kubelet reports: {@code Completed}, {@code Error} or {@code OOMKilled}
  * @param message the termination message, or an empty string

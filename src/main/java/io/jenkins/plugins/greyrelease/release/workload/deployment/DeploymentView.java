@@ -24,8 +24,8 @@ import java.util.Optional;
  * existing stable Deployment.
  *
  * @param stable the app's own Deployment
- * @param old the ReplicaSets and pods of the stable Deployment, including parked ReplicaSets
- * @param fresh the ReplicaSets and pods that the canary owns, or owned before the hand-over
+ * @param oldPods the ReplicaSets and pods of the stable Deployment, including parked ReplicaSets
+ * @param newPods the ReplicaSets and pods that the canary owns, or owned before the hand-over
  */
 public record DeploymentView(
         AppSnapshot snapshot,

@@ -20,8 +20,8 @@ import java.util.Set;
  * @param release the release in progress, or an empty string if there is none
  * @param certain the available pods that remain once the current {@code spec.replicas} take effect
  * @param floor the minimum number of available pods
- * @param moving whether the release is in its hand-over. No pod may be evicted until the hand-over ends, which needs no
- *     user action
+ * @param isHandingOver whether the release is in its hand-over. No pod may be evicted until the hand-over ends, which
+ *     needs no user action
  */
 public record EvictablePods(int pods, String release, int certain, int floor, boolean isHandingOver) {
 
