@@ -124,7 +124,7 @@ def _without_votes(events: Iterable[dict[str, Any]]) -> Iterator[dict[str, Any]]
     open_id = None
     for event in events:
         approval = event.get('approval')
-        if event['kind'] == 'CHECK_PASSED':
+        if event.get('kind') == 'CHECK_PASSED':
             # See _mask: a rehearsal may have recorded the batch as unchecked, with another message
             yield {**event, 'code': None, 'args': None}
         elif approval is None:
