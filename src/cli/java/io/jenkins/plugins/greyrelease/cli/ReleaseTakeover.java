@@ -92,11 +92,8 @@ final class ReleaseTakeover {
         if (command.order() == Command.PAUSE) {
             return pause(host, spec);
         }
-        return new ReleaseDriver(
-                        host,
-                        out,
-                        err,
-                        ResumeHint.resumeCommand(command.spec(), command.app().qualifiedName()))
+        String resume = ResumeHint.resumeCommand(command.spec(), command.app().qualifiedName());
+        return new ReleaseDriver(host, out, err, resume)
                 .drive(
                         new ReleaseDriver.Wanted(spec, IfBusy.REFUSE, rollsBack ? "rolled-back" : "released"),
                         batchCheck.hasCheck());

@@ -103,11 +103,7 @@ public final class Rehearsal {
                 : Optional.of(new ServiceGaps(setup.fleet().clusters(), moved, time));
         invariants = new Invariants(time, options.replay());
         if (!moved.isEmpty()) {
-            invariants.watchFailovers(
-                    setup.fleet().clusters().stream()
-                            .map(SimulatedCluster::server)
-                            .toList(),
-                    moved);
+            watchFailovers(moved);
         }
         Ids ids = new SeededIds(random);
         registries = new SimulatedRegistries(
@@ -127,7 +123,7 @@ public final class Rehearsal {
                 line -> recorder.mark(null, Mark.Kind.NOTE, line));
         SimulatedBuilder builder = new SimulatedBuilder(registries::at);
         setup.fleet().clusters().forEach(cluster -> cluster.images().work("*", builder::work));
-        RehearsalContext rehearsalContext = new RehearsalContext(
+        RehearsalContext shared = new RehearsalContext(
                 new Fleet(setup.fleet().fleet().members(), options.fleet().flatMap(FleetSpec::builds)),
                 fakeServices.services(),
                 fakeServices.jira(),
@@ -142,8 +138,13 @@ public final class Rehearsal {
                 journal,
                 invariants);
         steps = GreySteps.addTo(
-                CommonSteps.registry(rehearsalContext.gate()),
-                (step, context, body) -> new PipelineHost(rehearsalContext, step, context, body));
+                CommonSteps.registry(shared.gate()),
+                (step, context, body) -> new PipelineHost(shared, step, context, body));
+    }
+
+    private void watchFailovers(Set<String> namespaces) {
+        invariants.watchFailovers(
+                setup.fleet().clusters().stream().map(SimulatedCluster::server).toList(), namespaces);
     }
 
     /**
