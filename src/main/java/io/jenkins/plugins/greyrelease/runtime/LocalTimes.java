@@ -1,8 +1,10 @@
 package io.jenkins.plugins.greyrelease.runtime;
 
 import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,8 +19,16 @@ public final class LocalTimes {
 
     /** Converts all timestamps in the text to the given zone. */
     public static String in(ZoneId zone, String text) {
-        return INSTANT.matcher(text)
-                .replaceAll(found -> Matcher.quoteReplacement(shown(zone, Instant.parse(found.group()))));
+        return INSTANT.matcher(text).replaceAll(found -> Matcher.quoteReplacement(converted(zone, found.group())));
+    }
+
+    private static String converted(ZoneId zone, String timestamp) {
+        try {
+            return shown(zone, OffsetDateTime.parse(timestamp).toInstant());
+        } catch (DateTimeParseException e) {
+            // Messages quote users and other programs, whose text may only look like a timestamp.
+            return timestamp;
+        }
     }
 
     /** Formats an instant in the given zone. */
