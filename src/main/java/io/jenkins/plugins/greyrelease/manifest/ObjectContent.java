@@ -88,11 +88,17 @@ public final class ObjectContent {
     /** Hides the values of the given Secrets in an error message. Admission webhooks can quote a rejected object. */
     public static String withoutValues(String message, List<ObjectNode> contents) {
         return contents.stream()
-                .filter(ObjectContent::isSecret)
-                .flatMap(secret -> Json.textFields(secret.path(DATA)).values().stream())
-                .flatMap(value -> Stream.of(value, decoded(value)))
+                .flatMap(ObjectContent::secretValues)
                 .filter(value -> value.length() >= MIN_HIDDEN_LENGTH)
                 .reduce(message, (text, value) -> text.replace(value, Redaction.HIDDEN));
+    }
+
+    /** Returns the values of a Secret, both encoded and decoded. Other objects have none. */
+    public static Stream<String> secretValues(ObjectNode content) {
+        return isSecret(content)
+                ? Json.textFields(content.path(DATA)).values().stream()
+                        .flatMap(value -> Stream.of(value, decoded(value)))
+                : Stream.empty();
     }
 
     private static String decoded(String base64) {

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.release;
 
+import io.jenkins.plugins.greyrelease.deploy.Deployer;
 import io.jenkins.plugins.greyrelease.plan.Plan;
 import io.jenkins.plugins.greyrelease.release.ReleaseHooks.StartedCheck;
 import io.jenkins.plugins.greyrelease.release.ReleaseHooks.Verdict;
@@ -64,5 +65,10 @@ public abstract class ForwardingHooks implements ReleaseHooks {
     @Override
     public List<String> denials(String namespace, List<String> clusters) {
         return hooks.denials(namespace, clusters);
+    }
+
+    @Override
+    public Deployer deployer() {
+        return hooks.deployer();
     }
 }

@@ -114,4 +114,12 @@ public final class PodImages {
         int colon = name.lastIndexOf(':');
         return colon > name.lastIndexOf('/') ? name.substring(0, colon) : name;
     }
+
+    /** Whether a container has this image. The registry is ignored, and so is the tag of an image with a digest. */
+    public static boolean includes(PodTemplateSpec template, String image) {
+        UnaryOperator<String> identity = each -> ImageRef.parse(each)
+                .map(ref -> ref.repository() + " " + ref.reference())
+                .orElse(each);
+        return of(template).stream().map(identity).anyMatch(identity.apply(image)::equals);
+    }
 }

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.release;
 
+import io.jenkins.plugins.greyrelease.deploy.Deployer;
 import io.jenkins.plugins.greyrelease.plan.Plan;
 import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.util.List;
@@ -83,6 +84,11 @@ public interface ReleaseHooks {
     /** See {@link Release#notes}. Thread-safe. */
     default CheckNotes notes() {
         return CheckNotes.NONE;
+    }
+
+    /** Returns the deployer that runs Helm or the team's commands for this release. Called once. */
+    default Deployer deployer() {
+        return Deployer.NONE;
     }
 
     /** The result of a check. */

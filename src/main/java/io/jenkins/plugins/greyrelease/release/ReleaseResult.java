@@ -70,8 +70,14 @@ public record ReleaseResult(
      *
      * @param pods the number of pods serving the final version
      * @param reason a human-readable explanation; can be empty
+     * @param open whether a user must still run the command that {@code reason} names
      */
-    public record ClusterResult(String cluster, Ended ended, int pods, String reason) {
+    public record ClusterResult(String cluster, Ended ended, int pods, String reason, boolean open) {
+
+        public ClusterResult(String cluster, Ended ended, int pods, String reason) {
+            this(cluster, ended, pods, reason, false);
+        }
+
         /** The reason that is reported for a cluster that already ran the new version. */
         public static final String RAN_ALREADY = "the new version was already running";
     }

@@ -2,6 +2,10 @@ package io.jenkins.plugins.greyrelease.release;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.jenkins.plugins.greyrelease.deploy.DeployScripts;
+import io.jenkins.plugins.greyrelease.deploy.DeployTool;
+import io.jenkins.plugins.greyrelease.deploy.HelmChart;
+import io.jenkins.plugins.greyrelease.deploy.HelmRevision;
 import io.jenkins.plugins.greyrelease.manifest.ManifestSet;
 import io.jenkins.plugins.greyrelease.manifest.TemplatePatch;
 import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
@@ -78,6 +82,15 @@ public record ReleaseSpec(
         return with(change.in(cluster));
     }
 
+    /** Whether all clusters must be held before the first is changed. A script or a commit can reach any of them. */
+    public boolean holdsAllClusters() {
+        return change instanceof Change.Delegated delegated && delegated.tool() instanceof DeployScripts;
+    }
+
+    public boolean commitsToGit() {
+        return change instanceof Change.Delegated delegated && delegated.tool().type() == DeployTool.Type.GITOPS;
+    }
+
     /** Whether this release restores an earlier version. */
     public boolean isRollback() {
         return change instanceof Change.Earlier;
@@ -125,6 +138,11 @@ public record ReleaseSpec(
         /** Returns the image or manifest change, or empty if only the configuration or a patch changes. */
         default Optional<Change> code() {
             return Optional.of(this);
+        }
+
+        /** Whether to create the app if the cluster does not have it. Call this on the change for one cluster. */
+        default boolean installs() {
+            return false;
         }
 
         /** Returns the new configuration, or empty if the release keeps the current configuration. */
@@ -230,6 +248,53 @@ public record ReleaseSpec(
             @Override
             public Optional<Change> code() {
                 return manifests.deployment(app).map(each -> new Manifest(manifests.source(), each, Optional.empty()));
+            }
+        }
+
+        /**
+         * Lets Helm, a script or a GitOps controller apply the new version while the release holds the workloads.
+         *
+         * @param fingerprint identifies what the tool applies, apart from {@code image}
+         * @param request identifies the execution of the step, and stays the same after a restart
+         */
+        record Delegated(
+                DeployTool tool,
+                String fingerprint,
+                String request,
+                Optional<Image> image,
+                boolean acceptsSharedConfig,
+                boolean installs)
+                implements Change {
+
+            @Override
+            public List<String> images() {
+                return image.map(Image::images).orElse(List.of());
+            }
+
+            @Override
+            public Change withImages(UnaryOperator<String> other) {
+                return new Delegated(
+                        tool,
+                        fingerprint,
+                        request,
+                        image.map(each -> (Image) each.withImages(other)),
+                        acceptsSharedConfig,
+                        installs);
+            }
+
+            @Override
+            public Optional<Change> code() {
+                return image.map(Change.class::cast);
+            }
+
+            /** Whether the chart and values are those that the step started with. The tool must be Helm. */
+            public boolean isRenderedBy(HelmRevision rendered) {
+                return rendered.fingerprint(((HelmChart) tool).imageKeys()).equals(fingerprint);
+            }
+
+            /** Returns the chart with the values for one cluster. The tool must be Helm. */
+            public HelmChart chartIn(String cluster) {
+                return ((HelmChart) tool).in(cluster, image.map(Image::image));
             }
         }
 

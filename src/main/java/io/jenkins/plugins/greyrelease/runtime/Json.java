@@ -8,11 +8,18 @@ import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
 
 /**
  * Static access to one shared {@link ObjectMapper} with Jackson's default settings. The mapper is private, because
@@ -99,5 +106,23 @@ public final class Json {
         object.properties()
                 .forEach(each -> fields.put(each.getKey(), each.getValue().asText()));
         return fields;
+    }
+
+    /** Returns compressed JSON. */
+    public static byte[] gzip(Object value) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (OutputStream gzip = new GZIPOutputStream(bytes)) {
+            gzip.write(bytes(value));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot compress JSON in memory", e);
+        }
+        return bytes.toByteArray();
+    }
+
+    /** Parses compressed JSON of at most 64 MiB. */
+    public static JsonNode gunzip(byte[] compressed) throws IOException {
+        try (InputStream json = new GZIPInputStream(new ByteArrayInputStream(compressed))) {
+            return readTree(json.readNBytes(64 << 20));
+        }
     }
 }

@@ -128,4 +128,9 @@ public final class ArgumentReader {
         problems.addAll(deferredProblems);
         problems.throwIfAny(spec.name());
     }
+
+    /** Whether the step declares exactly this parameter. Two steps can declare the same name with different types. */
+    public boolean accepts(Parameter<?> parameter) {
+        return spec.parameters().contains(parameter);
+    }
 }

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.step;
 
+import io.jenkins.plugins.greyrelease.deploy.Deployer;
 import io.jenkins.plugins.greyrelease.failover.MoveProgress;
 import io.jenkins.plugins.greyrelease.image.ImageRef;
 import io.jenkins.plugins.greyrelease.image.Registries;
@@ -277,4 +278,9 @@ public interface StepEnvironment {
      * @return a future for the block's verdict; cancelling the future interrupts the block
      */
     CompletableFuture<ReleaseHooks.Verdict> block(Map<String, String> environment, String label);
+
+    /** Returns a deployer that runs commands on the machine that has the workspace. */
+    default Deployer deployer() {
+        return Deployer.NONE;
+    }
 }

@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
+import io.jenkins.plugins.greyrelease.deploy.Deployer;
 import io.jenkins.plugins.greyrelease.image.Registries;
 import io.jenkins.plugins.greyrelease.kube.Cluster;
 import io.jenkins.plugins.greyrelease.kube.DeleteOptions;
@@ -74,6 +75,8 @@ public final class Rig implements ReleaseHooks {
     Runnable onChange = () -> {};
 
     public final Invariants invariants;
+
+    public Deployer deployer = Deployer.NONE;
     /** The image registries. Cluster {@code gd9-a} is in data centre {@code gd9}. */
     public Registries registries = Registries.NONE;
     /** The release's maxUnavailable, which the invariants enforce. Set this field before calling {@link #settled}. */
@@ -430,5 +433,10 @@ public final class Rig implements ReleaseHooks {
     @Override
     public void changed() {
         onChange.run();
+    }
+
+    @Override
+    public Deployer deployer() {
+        return deployer;
     }
 }

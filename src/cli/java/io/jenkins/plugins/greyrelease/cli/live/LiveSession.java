@@ -194,7 +194,9 @@ public final class LiveSession implements AutoCloseable {
 
     /** Predicts what the release would do if it started now. */
     public CompletableFuture<ReleaseForecast> forecast(ReleaseSpec releaseSpec) {
-        return ReleaseForecast.of(fleet(), registries(), releaseSpec, scheduler(), ids, ExtensionJars.installed());
+        return ReleaseForecast.of(
+                ReleaseForecast.context(fleet(), registries(), scheduler(), ids, ExtensionJars.installed()),
+                releaseSpec);
     }
 
     private static String host() {

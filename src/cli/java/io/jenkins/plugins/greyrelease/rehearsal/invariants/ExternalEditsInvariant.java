@@ -3,6 +3,7 @@ package io.jenkins.plugins.greyrelease.rehearsal.invariants;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
+import io.jenkins.plugins.greyrelease.rehearsal.deploy.SimulatedApply;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.StoredChange;
 import java.util.Map;
@@ -60,6 +61,11 @@ final class ExternalEditsInvariant implements Invariant {
         boolean released = app.stable()
                 .map(each -> AppView.label(each, ReleaseLabels.RELEASE) != null)
                 .orElse(false);
+        if (SimulatedApply.USER.equals(change.who())) {
+            // The deploy tool acts for the release, which is allowed to undo its changes.
+            externalValues.remove(object + field);
+            return;
+        }
         if (!app.byUs()) {
             if (released) {
                 externalValues.put(object + field, String.valueOf(value));

@@ -53,7 +53,8 @@ public final class Invariants {
                 identity,
                 new OneReleaseInvariant(),
                 new ExternalEditsInvariant(),
-                new AutoscalerInvariant());
+                new AutoscalerInvariant(),
+                new HoldInvariant());
     }
 
     /** Starts watching an app in a cluster. The Deployment must exist, and the release must not have changed it yet. */

@@ -12,7 +12,7 @@ import java.util.Map;
  * the user's choice, so the other invariants treat them as the user's own edits.
  */
 final class ManifestWrites {
-    private static final String WHO = "manifests";
+    static final String WHO = "manifests";
 
     private ManifestWrites() {}
 

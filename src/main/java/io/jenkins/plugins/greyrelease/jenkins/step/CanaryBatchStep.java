@@ -34,6 +34,24 @@ public final class CanaryBatchStep extends NewVersionStep {
         set("kustomize", kustomize);
     }
 
+    public Object getHelm() {
+        return given("helm");
+    }
+
+    @DataBoundSetter
+    public void setHelm(Object helm) {
+        set("helm", helm);
+    }
+
+    public Object getDeploy() {
+        return given("deploy");
+    }
+
+    @DataBoundSetter
+    public void setDeploy(Object deploy) {
+        set("deploy", deploy);
+    }
+
     public Object getSharedConfig() {
         return given("sharedConfig");
     }

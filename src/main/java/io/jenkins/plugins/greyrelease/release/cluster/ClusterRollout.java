@@ -10,6 +10,7 @@ import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction;
 import io.jenkins.plugins.greyrelease.release.action.RolloutGoal;
 import io.jenkins.plugins.greyrelease.release.decide.RolloutProgress.Stage;
+import io.jenkins.plugins.greyrelease.release.objects.Journal;
 import io.jenkins.plugins.greyrelease.release.preflight.ProcessContext;
 import io.jenkins.plugins.greyrelease.release.snapshot.AppInformers;
 import io.jenkins.plugins.greyrelease.release.snapshot.PodCounts;
@@ -54,6 +55,7 @@ public final class ClusterRollout {
     private final DeferredPreflight deferredPreflight;
     private final RolloutReconciler.Lockout lockout = new LeaseLockout();
     private final BooleanSupplier holdsAnyLease;
+    private final CommandRunner commands;
     private LeaseWait waits;
     private volatile RolloutAction reported;
     private volatile LeaseKeeper lease;
@@ -61,7 +63,7 @@ public final class ClusterRollout {
     private volatile RolloutGoal goal = new RolloutGoal.Hold();
     private boolean revert;
     private boolean hasReverted;
-    private boolean closed;
+    private volatile boolean closed;
     private boolean acquired;
     private boolean hasWritten;
     private boolean lockedOut;
@@ -95,6 +97,17 @@ public final class ClusterRollout {
                 new DeferredPreflight(context, spec, release, process, serial, new DeferredPreflightListener());
         this.waits = new LeaseWait(context, spec, release, process, serial, listener);
         this.holdsAnyLease = inbox.holdsAnyLease();
+        ToolCalls calls = new ToolCalls(
+                process.deployer(),
+                context.name(),
+                () -> process.imageSources().in(context.member().spec(), spec).change(),
+                this::isOwner);
+        this.commands = new CommandRunner(
+                calls,
+                process.scheduler(),
+                serial,
+                () -> Optional.ofNullable(reconciler).ifPresent(RolloutReconciler::onToolEnded),
+                inbox.runsAnyTool());
     }
 
     /**
@@ -102,8 +115,13 @@ public final class ClusterRollout {
      *
      * @param listeners returns the listener for a cluster name
      * @param holdsAnyLease whether the release holds the Lease in one of its clusters
+     * @param runsAnyTool whether a deploy command is running for one of its clusters
      */
-    public record Inbox(Executor serial, Function<String, RolloutListener> listeners, BooleanSupplier holdsAnyLease) {}
+    public record Inbox(
+            Executor serial,
+            Function<String, RolloutListener> listeners,
+            BooleanSupplier holdsAnyLease,
+            BooleanSupplier runsAnyTool) {}
 
     public RolloutContext context() {
         return context;
@@ -164,6 +182,39 @@ public final class ClusterRollout {
         } else {
             skipNeedlessRollback();
         }
+    }
+
+    /** The settings of a reconciler are fixed, so the actual pod templates need a new reconciler. */
+    private void captured(Journal journal) {
+        if (!closed && context.journal().filter(Journal::hasCaptured).isEmpty()) {
+            context = context.withJournal(Optional.of(journal));
+            closeReconciler();
+            startReconciler();
+            listener.templatesCaptured();
+        }
+    }
+
+    /** Whether no other process can have taken over the release. Thread-safe. */
+    private boolean isOwner() {
+        LeaseKeeper keeper = lease;
+        return !closed && keeper != null && !keeper.lost();
+    }
+
+    public boolean runsTool() {
+        return commands.isRunning();
+    }
+
+    /** Describes the command that a user must still run to complete a rollback, or returns an empty string. */
+    public String stillNeeded() {
+        return commands.stillNeeded();
+    }
+
+    /** Cleans up after Helm when the release has ended in all clusters. Returns a warning if that fails. */
+    public CompletableFuture<Optional<String>> sweepKeptObjects() {
+        return context.journal()
+                .flatMap(Journal::helmPlan)
+                .map(new KeptObjectSweep(process, context.cluster(), spec, release)::run)
+                .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()));
     }
 
     private void closeReconciler() {
@@ -485,6 +536,7 @@ public final class ClusterRollout {
             lockout.start();
         } else {
             listener.ownershipAcquired();
+            context.journal().filter(Journal::hasCaptured).ifPresent(journal -> listener.templatesCaptured());
         }
         epoch = nextEpoch(stable);
         startReconciler();
@@ -523,7 +575,14 @@ public final class ClusterRollout {
                 context,
                 lease,
                 settings.get(),
-                new RolloutReconciler.Dependencies(process, serial, listener, config, lockout));
+                new RolloutReconciler.Dependencies(
+                        process,
+                        serial,
+                        listener,
+                        config,
+                        lockout,
+                        commands,
+                        journal -> serial.execute(() -> captured(journal))));
         reconciler.goal(goal);
         releasePrefetchedInformers();
     }

@@ -75,7 +75,13 @@ final class DeferredPreflight {
             // If a registry did not have the image last time, preflight checks that registry again.
             request(
                     process.strategy()
-                            .preflight(context.member(), spec, release, process.imageSources(), process.traffic()),
+                            .preflight(
+                                    context.member(),
+                                    spec,
+                                    release,
+                                    process.imageSources(),
+                                    process.traffic(),
+                                    process.deployer()),
                     "preflight",
                     result -> onResult(result, goal),
                     reason -> onRejected(reason, goal));

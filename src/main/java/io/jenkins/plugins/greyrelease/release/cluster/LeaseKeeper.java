@@ -70,7 +70,7 @@ public final class LeaseKeeper {
     private Duration lastWriteLatency = Duration.ZERO;
     private Optional<Duration> pollInterval = Optional.empty();
     private boolean writing;
-    private boolean lost;
+    private volatile boolean lost;
     private boolean stopped;
     private Runnable onChange = () -> {};
     private Consumer<KubeException> onFailure = cause -> {};

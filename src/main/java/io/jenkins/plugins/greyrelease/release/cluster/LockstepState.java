@@ -2,15 +2,18 @@ package io.jenkins.plugins.greyrelease.release.cluster;
 
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction;
 import io.jenkins.plugins.greyrelease.release.action.RolloutGoal;
+import io.jenkins.plugins.greyrelease.release.held.HeldRelease;
 import io.jenkins.plugins.greyrelease.release.lockstep.LockstepDecision;
 import io.jenkins.plugins.greyrelease.release.lockstep.ObjectsSnapshot;
 import io.jenkins.plugins.greyrelease.release.lockstep.ObjectsStage;
 import io.jenkins.plugins.greyrelease.release.objects.AppliedBy;
 import io.jenkins.plugins.greyrelease.release.objects.Follower;
+import io.jenkins.plugins.greyrelease.release.objects.Journal;
 import io.jenkins.plugins.greyrelease.release.preflight.ProcessContext;
 import io.jenkins.plugins.greyrelease.release.snapshot.AppInformers;
 import io.jenkins.plugins.greyrelease.release.snapshot.AppObjects;
 import io.jenkins.plugins.greyrelease.release.snapshot.AppSnapshot;
+import io.jenkins.plugins.greyrelease.release.snapshot.RolloutView;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.ReleasePhase;
 import io.jenkins.plugins.greyrelease.release.state.RolloutSettings;
@@ -23,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -40,6 +44,8 @@ final class LockstepState {
     private final RolloutSettings settings;
     private final ProcessContext process;
     private final Runnable onChange;
+    private final CommandRunner commands;
+    private final Consumer<Journal> onCaptured;
     private final Map<String, Member> followers = new TreeMap<>();
     private ObjectsSnapshot objects = ObjectsSnapshot.EMPTY;
     private boolean active;
@@ -58,12 +64,21 @@ final class LockstepState {
         static final Live NOTHING = new Live(Optional.empty(), Map.of());
     }
 
-    LockstepState(RolloutContext context, RolloutSettings settings, ProcessContext process, Runnable onChange) {
+    LockstepState(
+            RolloutContext context,
+            RolloutSettings settings,
+            RolloutReconciler.Dependencies dependencies,
+            Runnable onChange) {
         this.context = context;
         this.settings = settings;
-        this.process = process;
+        this.process = dependencies.process();
+        this.commands = dependencies.commands();
+        this.onCaptured = dependencies.onCaptured();
         this.onChange = onChange;
         this.active = context.journal().isPresent();
+        // Held workloads must be rolled back even if the stored journal cannot be read.
+        context.journal().filter(journal -> journal.delegated().isPresent()).ifPresent(journal -> journal.followers()
+                .forEach(this::watch));
     }
 
     /** Whether the release has a journal in this cluster. */
@@ -166,17 +181,32 @@ final class LockstepState {
             member.progress().note(snapshot, now());
             snapshots.put(name, snapshot.timed(member.progress().at(), snapshot.routes()));
         });
-        RolloutAction next = LockstepDecision.next(
-                process.strategy(),
+        RolloutAction next = decide(
                 app,
                 goal,
-                settings,
                 new LockstepDecision.Input(
                         context.journal(), context.limits().desired(), objects, snapshots, rejected));
         boolean isIdle = next instanceof RolloutAction.Reached
                 || goal instanceof RolloutGoal.Hold && !(next instanceof RolloutAction.Write);
         polls = !isIdle && !isRollingForward(app, goal);
         return next;
+    }
+
+    private RolloutAction decide(AppSnapshot app, RolloutGoal goal, LockstepDecision.Input input) {
+        Optional<Journal> journal = app.stable()
+                .filter(stable -> app.hasLiveStable())
+                .flatMap(stable -> HeldRelease.journal(stable, settings.release(), input));
+        if (journal.isEmpty()) {
+            return LockstepDecision.next(process.strategy(), app, goal, settings, input);
+        }
+        if (journal.get().hasCaptured()
+                && context.journal().filter(Journal::hasCaptured).isEmpty()) {
+            onCaptured.accept(journal.get());
+            return new RolloutAction.Wait("the new pod templates to be read", SYNC_DELAY);
+        }
+        RolloutView view = process.strategy().decide(app, goal, settings).view();
+        return HeldRelease.next(
+                process.strategy(), view, journal.get(), input, commands.note(view, journal.get(), objects));
     }
 
     /** Whether the objects have been applied and only pods remain to be moved. */

@@ -2,23 +2,25 @@ package io.jenkins.plugins.greyrelease.release.cluster;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.jenkins.plugins.greyrelease.deploy.HelmHistory;
 import io.jenkins.plugins.greyrelease.kube.Cluster;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.KubeException;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
 import io.jenkins.plugins.greyrelease.release.lockstep.ObjectsSnapshot;
 import io.jenkins.plugins.greyrelease.release.objects.Journal;
-import io.jenkins.plugins.greyrelease.release.objects.ObjectChange;
 import io.jenkins.plugins.greyrelease.release.objects.ObjectKinds;
 import io.jenkins.plugins.greyrelease.release.state.KubeCalls;
 import io.jenkins.plugins.greyrelease.release.state.RolloutSettings;
 import io.jenkins.plugins.greyrelease.release.workload.WorkloadStrategy;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /** Reads an {@link ObjectsSnapshot} from the API server. */
@@ -43,35 +45,42 @@ record ObjectsReader(WorkloadStrategy strategy, FleetMember member, RolloutSetti
                     Optional<Journal> journal = secret.equals(known.secret())
                             ? known.journal()
                             : secret.flatMap(Journal::read).or(known::journal);
-                    // Anyone who can write Secrets can write a journal, so the allow-list applies to it too.
-                    List<ObjectChange> changes = journal.stream()
-                            .flatMap(each -> each.objects().stream())
-                            .filter(each -> ObjectKinds.of(member.spec())
-                                    .allowed(each.after())
-                                    .isPresent())
-                            .filter(each -> each.after()
-                                    .at("/metadata/namespace")
-                                    .asText()
-                                    .equals(settings.namespace()))
-                            .toList();
-                    return Futures.all(changes.stream()
-                                    .map(each -> capture(
-                                            KubeCalls.find(cluster, each.kind(), settings.namespace(), each.name())))
-                                    .toList())
-                            .thenCombine(workloads, (reads, all) -> {
+                    Map<String, CompletableFuture<Read<Optional<HasMetadata>>>> reads = new LinkedHashMap<>();
+                    journal.ifPresent(each -> readObjects(each, reads));
+                    CompletableFuture<Read<HelmHistory>> helm = capture(journal.flatMap(Journal::helmPlan)
+                            .map(plan -> HelmHistory.read(cluster, settings.namespace(), plan.release()))
+                            .orElseGet(() -> CompletableFuture.completedFuture(null)));
+                    return Futures.all(reads.values())
+                            .thenCombine(helm, (all, history) -> all)
+                            .thenCombine(workloads, (all, running) -> {
                                 Map<String, Optional<HasMetadata>> objects = new HashMap<>();
-                                for (int i = 0; i < changes.size(); i++) {
-                                    String named = changes.get(i).named();
-                                    reads.get(i).value().ifPresent(live -> objects.put(named, live));
-                                }
+                                reads.forEach((named, read) ->
+                                        read.join().value().ifPresent(live -> objects.put(named, live)));
                                 Optional<KubeException> failure = Stream.concat(
-                                                Stream.<Read<?>>of(found, all), reads.stream())
+                                                Stream.<Read<?>>of(found, running, helm.join()), all.stream())
                                         .flatMap(each -> each.failure().stream())
                                         .findFirst();
                                 return new ObjectsSnapshot(
-                                        secret, journal, objects, all.value().orElse(List.of()), failure);
+                                        secret,
+                                        journal,
+                                        objects,
+                                        running.value().orElse(List.of()),
+                                        helm.join().value(),
+                                        failure);
                             });
                 });
+    }
+
+    private void readObjects(Journal journal, Map<String, CompletableFuture<Read<Optional<HasMetadata>>>> reads) {
+        BiConsumer<Kind<HasMetadata>, String> read = (kind, name) -> reads.put(
+                kind.named(name), capture(KubeCalls.find(member.cluster(), kind, settings.namespace(), name)));
+        // Anyone who can write Secrets can write a journal, so the allow-list applies to it too.
+        journal.objects().stream()
+                .filter(each ->
+                        ObjectKinds.of(member.spec()).allowed(each.after()).isPresent())
+                .filter(each -> each.after().at("/metadata/namespace").asText().equals(settings.namespace()))
+                .forEach(each -> read.accept(each.kind(), each.name()));
+        journal.helmPlan().ifPresent(plan -> plan.kept().forEach(each -> read.accept(each.kind(), each.name())));
     }
 
     private <T> CompletableFuture<Read<T>> capture(CompletableFuture<T> call) {

@@ -48,6 +48,9 @@ public interface RolloutListener {
 
     void desiredPodsChanged(int desired);
 
+    /** Another tool has applied the new version, and the cluster's context now has the actual pod templates. */
+    void templatesCaptured();
+
     /** A new snapshot was read, so pod counts might have changed. */
     void observed();
 

@@ -8,6 +8,7 @@ import io.jenkins.plugins.greyrelease.release.action.RolloutAction.Write;
 import io.jenkins.plugins.greyrelease.release.action.RolloutGoal;
 import io.jenkins.plugins.greyrelease.release.cluster.ReconcilerState.Decision;
 import io.jenkins.plugins.greyrelease.release.cluster.ReconcilerState.Phase;
+import io.jenkins.plugins.greyrelease.release.objects.Journal;
 import io.jenkins.plugins.greyrelease.release.preflight.ProcessContext;
 import io.jenkins.plugins.greyrelease.release.snapshot.AppInformers;
 import io.jenkins.plugins.greyrelease.release.snapshot.AppObjects;
@@ -31,6 +32,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.logging.Level;
 
 /**
@@ -76,13 +78,16 @@ final class RolloutReconciler {
      * The dependencies that the release provides to the reconciler.
      *
      * @param config the ConfigMap that the new version reads, if this release includes one
+     * @param onCaptured called when another tool has applied the new pod templates; replaces this reconciler
      */
     record Dependencies(
             ProcessContext process,
             Executor serial,
             RolloutListener listener,
             Optional<ConfigMap> config,
-            Lockout lockout) {}
+            Lockout lockout,
+            CommandRunner commands,
+            Consumer<Journal> onCaptured) {}
 
     /**
      * Handles the time during which the app is locked by another release. During that time, this process gives up its
@@ -116,7 +121,7 @@ final class RolloutReconciler {
         this.gateways = new GatewayProbes(cluster, scheduler, serial, this::reconcile);
         progress.reset(scheduler.elapsed());
         this.changes = new Debouncer(scheduler, serial, this::changed);
-        this.lockstep = new LockstepState(context, settings, process, changes);
+        this.lockstep = new LockstepState(context, settings, dependencies, changes);
         this.informers = new AppInformers(
                 new AppInformers.Shared(strategy, process.informers(), process.traffic()),
                 cluster,
@@ -156,6 +161,12 @@ final class RolloutReconciler {
         if (lease.lost() || !state.isAtRest()) {
             reconcile();
         }
+    }
+
+    /** Called when a command of the deploy tool has ended. */
+    void onToolEnded() {
+        lockstep.invalidate();
+        reconcile();
     }
 
     /** Called when the Lease could not be renewed. Nothing is written without the Lease. */

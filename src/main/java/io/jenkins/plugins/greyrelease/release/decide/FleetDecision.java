@@ -116,6 +116,11 @@ public final class FleetDecision {
 
     private static FleetActions forward(FleetState state) {
         Map<String, RolloutGoal> goals = goals(state, new RolloutGoal.Hold());
+        List<String> unheld = unheld(state);
+        if (!unheld.isEmpty()) {
+            unheld.forEach(cluster -> goals.put(cluster, new RolloutGoal.Reserve()));
+            return new FleetActions(goals, Set.of(), List.of());
+        }
         List<Action> actions = new ArrayList<>();
         int limit = state.intent() == Intent.PROMOTE
                 ? state.groups().size()
@@ -168,6 +173,17 @@ public final class FleetDecision {
                 .filter(ending)
                 .forEach(s -> goals.put(s.cluster(), new RolloutGoal.Promote(true)));
         goals.put(next.get(), new RolloutGoal.Reserve());
+    }
+
+    /** Returns the clusters that must be held before the release changes any cluster. */
+    private static List<String> unheld(FleetState state) {
+        return !state.spec().holdsAllClusters()
+                ? List.of()
+                : state.progressByCluster().values().stream()
+                        .filter(each -> each.stage() == Stage.UNTOUCHED || each.stage() == Stage.RESERVED)
+                        .map(RolloutProgress::cluster)
+                        .filter(cluster -> !state.groupOf(cluster).abandoned())
+                        .toList();
     }
 
     private static boolean ended(FleetState state, WaveGroup group, String cluster) {
@@ -258,6 +274,7 @@ public final class FleetDecision {
         }
         boolean allClaimed =
                 state.progressByCluster().values().stream().noneMatch(s -> s.stage() == Stage.NEW && !s.unreachable());
+        // A cluster can wait indefinitely for a revert in Git, and must not keep the bad version in the others.
         int active = 0;
         for (String cluster : reversed) {
             RolloutProgress standing = state.progressOf(cluster);
@@ -265,7 +282,8 @@ public final class FleetDecision {
             if (allClaimed
                     && open
                     && !standing.unreachable()
-                    && active++ < state.spec().batches().maxParallel()) {
+                    && (state.spec().commitsToGit()
+                            || active++ < state.spec().batches().maxParallel())) {
                 goals.put(
                         cluster,
                         standing.stage() == Stage.REGROWN

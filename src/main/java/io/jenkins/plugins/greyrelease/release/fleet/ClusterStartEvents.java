@@ -82,6 +82,13 @@ final class ClusterStartEvents {
         }
     }
 
+    /** Corrects the start details, which were only a prediction if another tool applies the new version. */
+    void recordTemplates(RolloutContext context, FleetState state) {
+        publisher.correctStart(
+                context.name(),
+                startDetails(context, state, PlanBinding.label(state.plan().hash())));
+    }
+
     private ReleaseStartDetails startDetails(RolloutContext context, FleetState state, String plan) {
         int batches = state.plan().wavesOf(context.name()).stream()
                 .mapToInt(Wave::batches)

@@ -169,6 +169,23 @@ final class EventPublisher {
     void clusterStarted(String cluster, String text, ReleaseStartDetails startDetails) {
         ReleaseEvent event = new ReleaseEvent(scheduler.now(), Kind.CLUSTER_STARTED, Optional.of(cluster), 0, text);
         dispatch(event);
+        recordStart(cluster, event, startDetails);
+    }
+
+    /** Records details that replace those of {@link #clusterStarted}. */
+    void correctStart(String cluster, ReleaseStartDetails startDetails) {
+        recordStart(
+                cluster,
+                new ReleaseEvent(
+                        scheduler.now(),
+                        Kind.WROTE,
+                        Optional.of(cluster),
+                        0,
+                        "the new version has been applied: " + String.join(", ", startDetails.to())),
+                startDetails);
+    }
+
+    private void recordStart(String cluster, ReleaseEvent event, ReleaseStartDetails startDetails) {
         if (records.containsKey(cluster)) {
             records.get(cluster).note(release, event, ReleaseStartDetails.KEY, Optional.of(startDetails.json()));
         }

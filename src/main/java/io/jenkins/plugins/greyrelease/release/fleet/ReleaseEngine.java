@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.release.fleet;
 
+import io.jenkins.plugins.greyrelease.deploy.Deployer;
 import io.jenkins.plugins.greyrelease.extension.Extensions;
 import io.jenkins.plugins.greyrelease.image.Registries;
 import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
@@ -53,7 +54,8 @@ public final class ReleaseEngine implements Releases {
                 extensions,
                 holder + "/" + ids.next(8),
                 ProcessProof.NONE,
-                WorkloadStrategies.DEFAULT);
+                WorkloadStrategies.DEFAULT,
+                Deployer.NONE);
     }
 
     ReleaseEngine(ProcessContext process) {
@@ -75,7 +77,8 @@ public final class ReleaseEngine implements Releases {
                 process.extensions(),
                 process.holder(),
                 proof,
-                process.strategy()));
+                process.strategy(),
+                process.deployer()));
     }
 
     /** Creates an engine with the built-in extensions. */
@@ -113,7 +116,7 @@ public final class ReleaseEngine implements Releases {
 
     @Override
     public Release start(ReleaseSpec spec, ReleaseHooks hooks, IfBusy ifBusy) {
-        ReleaseLifecycle lifecycle = new ReleaseLifecycle(process, spec, hooks);
+        ReleaseLifecycle lifecycle = new ReleaseLifecycle(process.with(hooks.deployer()), spec, hooks);
         List<Running> conflicts = register(lifecycle, spec, hooks, ifBusy);
         Optional<Running> same =
                 conflicts.stream().filter(each -> each.isSameAs(spec)).findFirst();
@@ -154,7 +157,7 @@ public final class ReleaseEngine implements Releases {
     }
 
     private Release startRollback(ReleaseSpec like, ReleaseHooks hooks, IfBusyChoice choice) {
-        ReleaseLifecycle lifecycle = new ReleaseLifecycle(process, like, hooks);
+        ReleaseLifecycle lifecycle = new ReleaseLifecycle(process.with(hooks.deployer()), like, hooks);
         List<Running> conflicts = register(lifecycle, like, hooks, IfBusy.REFUSE);
         if (conflicts.isEmpty()) {
             lifecycle.start(choice);

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.release.fleet;
 
+import io.jenkins.plugins.greyrelease.deploy.Deployer;
 import io.jenkins.plugins.greyrelease.extension.Extensions;
 import io.jenkins.plugins.greyrelease.image.Registries;
 import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
@@ -67,12 +68,10 @@ public record ReleaseForecast(
         running = Map.copyOf(running);
     }
 
-    /**
-     * Queries clusters and registries. Never fails with a {@link io.jenkins.plugins.greyrelease.kube.KubeException}.
-     */
-    public static CompletableFuture<ReleaseForecast> of(
-            Fleet fleet, Registries registries, ReleaseSpec spec, Scheduler scheduler, Ids ids, Extensions extensions) {
-        ProcessContext process = new ProcessContext(
+    /** Returns the context of a process that only makes forecasts. */
+    public static ProcessContext context(
+            Fleet fleet, Registries registries, Scheduler scheduler, Ids ids, Extensions extensions) {
+        return new ProcessContext(
                 () -> fleet,
                 () -> registries,
                 scheduler,
@@ -81,7 +80,13 @@ public record ReleaseForecast(
                 extensions,
                 "plan",
                 ProcessProof.NONE,
-                WorkloadStrategies.DEFAULT);
+                WorkloadStrategies.DEFAULT,
+                Deployer.NONE);
+    }
+
+    /** Queries clusters and registries. Never fails with a {@link io.jenkins.plugins.greyrelease.kube.KubeException}. */
+    public static CompletableFuture<ReleaseForecast> of(ProcessContext process, ReleaseSpec spec) {
+        Ids ids = process.ids();
         return new ReleaseStart(process, spec, ids.next(5), false).open().thenCompose(result -> {
             if (!(result instanceof ReleaseStart.Result.Missed missed)) {
                 return withConfig(result);

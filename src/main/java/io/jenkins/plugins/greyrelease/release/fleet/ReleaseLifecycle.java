@@ -182,7 +182,7 @@ final class ReleaseLifecycle implements Release {
 
     @Override
     public List<Message> changes() {
-        return TemplateChanges.of(spec.app(), contexts);
+        return TemplateChanges.of(spec.app(), contexts());
     }
 
     @Override
@@ -192,22 +192,22 @@ final class ReleaseLifecycle implements Release {
 
     @Override
     public List<String> patchedLines() {
-        return ReleaseRemarks.patched(spec, contexts);
+        return ReleaseRemarks.patched(spec, contexts());
     }
 
     @Override
     public List<String> objectChanges() {
-        return ReleaseRemarks.objectChanges(contexts);
+        return ReleaseRemarks.objectChanges(contexts());
     }
 
     @Override
     public List<String> images() {
-        return ImageChanges.of(spec.app(), contexts);
+        return ImageChanges.of(spec.app(), contexts());
     }
 
     @Override
     public Map<String, ImageChange> imagesByCluster() {
-        return ImageChanges.byCluster(contexts);
+        return ImageChanges.byCluster(contexts());
     }
 
     @Override
@@ -218,7 +218,7 @@ final class ReleaseLifecycle implements Release {
 
     @Override
     public List<String> notApplied() {
-        return ReleaseRemarks.notApplied(contexts);
+        return ReleaseRemarks.notApplied(contexts());
     }
 
     @Override
@@ -323,6 +323,11 @@ final class ReleaseLifecycle implements Release {
             // changed.
             ended(id.isEmpty() ? Outcome.REFUSED : Outcome.OPEN, message);
         }
+    }
+
+    private Collection<RolloutContext> contexts() {
+        RunningRelease current = running;
+        return current == null ? contexts : current.contexts();
     }
 
     private void running(ReleaseStart.Result.Open open, IfBusyChoice choice) {

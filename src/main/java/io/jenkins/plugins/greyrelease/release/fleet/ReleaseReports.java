@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Turns a release's state into results, status lines and reports. */
 final class ReleaseReports {
@@ -42,7 +43,24 @@ final class ReleaseReports {
                         cluster(progress, rollouts.get(progress.cluster()), tracker.blockingReason(progress.cluster())))
                 .toList();
         return new ReleaseResult(
-                release, outcome, image(state.spec(), rollouts), state.plan().hash(), clusters, reason);
+                release,
+                outcome,
+                image(state.spec(), rollouts),
+                state.plan().hash(),
+                clusters,
+                withOpenClusters(reason, clusters));
+    }
+
+    /** Adds the commands that a user must still run. */
+    static Message withOpenClusters(Message reason, List<ClusterResult> clusters) {
+        List<Message> open = clusters.stream()
+                .filter(ClusterResult::open)
+                .map(each -> Message.plain("cluster " + each.cluster() + " is still open: " + each.reason()))
+                .toList();
+        return open.isEmpty()
+                ? reason
+                : Message.list(Stream.concat(Stream.of(reason).filter(each -> !each.isEmpty()), open.stream())
+                        .toList());
     }
 
     private static ClusterResult cluster(RolloutProgress progress, ClusterRollout rollout, Message blockingReason) {
@@ -66,6 +84,9 @@ final class ReleaseReports {
                             progress.desired(),
                             "a first installation is not rolled back")
                     : new ClusterResult(progress.cluster(), Ended.OLD, 0, "the app is not installed");
+        }
+        if (!open && !rollout.stillNeeded().isEmpty()) {
+            return new ClusterResult(progress.cluster(), ended, progress.desired(), rollout.stillNeeded(), true);
         }
         String reason = (blockingReason.isEmpty() ? rollout.status() : blockingReason).text();
         return new ClusterResult(progress.cluster(), ended, open ? 0 : progress.desired(), open ? reason : "");

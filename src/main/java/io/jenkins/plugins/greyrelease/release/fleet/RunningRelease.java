@@ -21,6 +21,7 @@ import io.jenkins.plugins.greyrelease.release.decide.RemainingChecks;
 import io.jenkins.plugins.greyrelease.release.preflight.ProcessContext;
 import io.jenkins.plugins.greyrelease.release.preflight.ReleaseStart;
 import io.jenkins.plugins.greyrelease.release.state.PlanBinding;
+import io.jenkins.plugins.greyrelease.release.workload.RolloutContext;
 import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -80,9 +81,11 @@ final class RunningRelease {
         this.records = new ClusterRecords(open, parts);
         this.turns = new ClusterStartEvents(spec, parts, open.contexts().values());
         this.unreachableClusters = new UnreachableClusters(open, parts);
-        ClusterRollout.Inbox inbox =
-                new ClusterRollout.Inbox(parts.serial(), ClusterListener::new, () -> rollouts.values().stream()
-                        .anyMatch(ClusterRollout::holdsLease));
+        ClusterRollout.Inbox inbox = new ClusterRollout.Inbox(
+                parts.serial(),
+                ClusterListener::new,
+                () -> rollouts.values().stream().anyMatch(ClusterRollout::holdsLease),
+                () -> rollouts.values().stream().anyMatch(ClusterRollout::runsTool));
         open.contexts()
                 .forEach((name, context) -> rollouts.put(
                         name, new ClusterRollout(context, spec, release, open.plan(), parts.process(), inbox)));
@@ -204,6 +207,11 @@ final class RunningRelease {
                 outcome == Outcome.RELEASED || !message.isEmpty() ? message : reason());
     }
 
+    /** Thread-safe. */
+    List<RolloutContext> contexts() {
+        return rollouts.values().stream().map(ClusterRollout::context).toList();
+    }
+
     /** Reacts to the events of one cluster, until the release is closed. */
     private final class ClusterListener implements RolloutListener {
         private final String cluster;
@@ -215,6 +223,11 @@ final class RunningRelease {
         @Override
         public void ownershipAcquired() {
             thenStep(() -> records.open(cluster));
+        }
+
+        @Override
+        public void templatesCaptured() {
+            thenStep(() -> turns.recordTemplates(rollouts.get(cluster).context(), tracker.state()));
         }
 
         /**
@@ -470,12 +483,23 @@ final class RunningRelease {
                 ? Message.plain(ReleaseReports.released(rollouts, open.nothingToDoReason()))
                 : reason();
         ReleaseResult result = result(outcome, reason);
-        parts.publisher().end(result, reason, ReleaseReports.rolledBackVersions(result.outcome(), spec, rollouts));
+        parts.publisher()
+                .end(
+                        result,
+                        ReleaseReports.withOpenClusters(reason, result.clusters()),
+                        ReleaseReports.rolledBackVersions(result.outcome(), spec, rollouts));
         parts.publisher().flush().whenComplete((done, failure) -> parts.serial().execute(() -> {
             CompletableFuture<?>[] ends =
-                    rollouts.values().stream().map(ClusterRollout::end).toArray(CompletableFuture<?>[]::new);
+                    rollouts.values().stream().map(this::end).toArray(CompletableFuture<?>[]::new);
             CompletableFuture.allOf(ends)
                     .whenComplete((all, failed) -> parts.serial().execute(() -> onEnd.accept(result)));
         }));
+    }
+
+    private CompletableFuture<Void> end(ClusterRollout rollout) {
+        return rollout.end()
+                .thenCompose(done -> rollout.sweepKeptObjects())
+                .thenAccept(warning -> warning.ifPresent(text -> parts.serial().execute(() -> parts.publisher()
+                        .publishText(Kind.WARNING, rollout.context().name(), 0, text))));
     }
 }

@@ -23,14 +23,19 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Decides how to store the journal and apply its objects. Both happen before any Deployment gets a canary. */
-record ApplyDecision(RolloutView view, ObjectsSnapshot read, AppliedBy mark) {
+public record ApplyDecision(RolloutView view, ObjectsSnapshot read, AppliedBy mark) {
     /** Returns the next action until the cluster has this journal. */
-    Optional<RolloutAction> store(Journal planned) {
+    public Optional<RolloutAction> store(Journal planned) {
+        return store(planned, "the current state of the objects", false);
+    }
+
+    /** @param content names what the write adds to the journal */
+    public Optional<RolloutAction> store(Journal planned, String content, boolean needsLiveRead) {
         Secret wanted = planned.toSecret(view.settings().namespace(), mark.app(), mark.release());
-        String reason = "saving the current state of the objects in secret/" + mark.journalName();
+        String reason = "saving " + content + " in secret/" + mark.journalName();
         return read.unreadable().or(() -> {
             if (read.secret().isEmpty()) {
-                return Optional.of(new RolloutAction.Create<>(Kind.SECRET, wanted, reason, false));
+                return Optional.of(new RolloutAction.Create<>(Kind.SECRET, wanted, reason, needsLiveRead));
             }
             // A process can crash after it has stored the journal and before it has locked the app.
             Secret stored = read.secret().get();
@@ -41,7 +46,7 @@ record ApplyDecision(RolloutView view, ObjectsSnapshot read, AppliedBy mark) {
                             stored,
                             stored.edit().withData(wanted.getData()).build(),
                             reason,
-                            false));
+                            needsLiveRead));
         });
     }
 

@@ -4,7 +4,6 @@ import io.jenkins.plugins.greyrelease.release.action.RolloutAction;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction.End;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction.Reached;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction.Stop;
-import io.jenkins.plugins.greyrelease.release.action.RolloutAction.Wait;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction.Write;
 import io.jenkins.plugins.greyrelease.release.action.RolloutGoal;
 import io.jenkins.plugins.greyrelease.release.decide.LockDecision;
@@ -18,9 +17,6 @@ import io.jenkins.plugins.greyrelease.release.state.RolloutSettings;
 import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.release.workload.WorkloadStrategy;
-import java.time.Duration;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -97,9 +93,7 @@ public final class LockstepDecision {
                             "creating Deployment " + settings.app() + " with 0 replicas",
                             true);
         }
-        return snapshot.stable()
-                        .filter(each -> each.getMetadata().getDeletionTimestamp() == null)
-                        .isPresent()
+        return snapshot.hasLiveStable()
                 ? new LockstepDecision(
                                 strategy,
                                 strategy.decide(snapshot, goal, settings).view(),
@@ -235,37 +229,10 @@ public final class LockstepDecision {
                 : combine(actions.get(0), actions);
     }
 
-    /**
-     * Chooses the most urgent action. A rejected write comes after the other writes, so that one Deployment cannot
-     * block the rollback of the others. The result is {@code first} if all Deployments have reached their goal.
-     */
     private RolloutAction combine(RolloutAction first, List<RolloutAction> others) {
         List<RolloutAction> all =
                 Stream.concat(Stream.of(first), others.stream()).toList();
-        RolloutAction chosen = Collections.min(all, Comparator.comparingInt(this::rank));
-        if (!(chosen instanceof Wait wait)) {
-            return chosen;
-        }
-        return new Wait(
-                wait.message(),
-                all.stream()
-                        .flatMap(each -> each instanceof Wait other ? Stream.of(other.atMost()) : Stream.empty())
-                        .filter(limit -> !limit.isZero())
-                        .min(Comparator.naturalOrder())
-                        .orElse(Duration.ZERO));
-    }
-
-    private int rank(RolloutAction action) {
-        if (action instanceof Stop stop) {
-            return stop.takenOver() ? 0 : 4;
-        }
-        if (action instanceof Write write) {
-            return input.rejected().test(write) ? 3 : 1;
-        }
-        if (action instanceof RolloutAction.Failed) {
-            return 2;
-        }
-        return action instanceof Wait ? 5 : 6;
+        return UrgentAction.of(all, input.rejected());
     }
 
     private static boolean allReached(

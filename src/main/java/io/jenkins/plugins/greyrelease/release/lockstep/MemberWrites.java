@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** Recognises and extends the writes that lock and unlock one Deployment. */
-record MemberWrites(RolloutView view, AppliedBy mark) {
+public record MemberWrites(RolloutView view, AppliedBy mark) {
     boolean locks(RolloutAction action) {
         return !view.holdsLock()
                 && view.stableUpdate(action).filter(this::isLocked).isPresent();
@@ -45,7 +45,7 @@ record MemberWrites(RolloutView view, AppliedBy mark) {
      *
      * @param rollsBack whether the Deployment will be rolled back next. It is then only marked as finished
      */
-    RolloutAction withFields(RolloutAction action, Optional<ObjectChange> fields, boolean rollsBack) {
+    public RolloutAction withFields(RolloutAction action, Optional<ObjectChange> fields, boolean rollsBack) {
         if (!unlocks(action) || !isFinishing()) {
             return action;
         }

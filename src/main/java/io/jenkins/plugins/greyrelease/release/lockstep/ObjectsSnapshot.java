@@ -2,6 +2,7 @@ package io.jenkins.plugins.greyrelease.release.lockstep;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.jenkins.plugins.greyrelease.deploy.HelmHistory;
 import io.jenkins.plugins.greyrelease.kube.KubeException;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction;
 import io.jenkins.plugins.greyrelease.release.objects.Journal;
@@ -19,6 +20,7 @@ import java.util.Optional;
  * @param journal empty if it has not been stored, or was deleted or corrupted before this process read it
  * @param objects the live objects by name, such as {@code service/cart}. An object that could not be read has no entry
  * @param workloads the workloads of the namespace
+ * @param helm the history of the Helm release, if the release has one and it could be read
  * @param failure the first error of the read
  */
 public record ObjectsSnapshot(
@@ -26,9 +28,10 @@ public record ObjectsSnapshot(
         Optional<Journal> journal,
         Map<String, Optional<HasMetadata>> objects,
         List<HasMetadata> workloads,
+        Optional<HelmHistory> helm,
         Optional<KubeException> failure) {
-    public static final ObjectsSnapshot EMPTY =
-            new ObjectsSnapshot(Optional.empty(), Optional.empty(), Map.of(), List.of(), Optional.empty());
+    public static final ObjectsSnapshot EMPTY = new ObjectsSnapshot(
+            Optional.empty(), Optional.empty(), Map.of(), List.of(), Optional.empty(), Optional.empty());
 
     /** How often the objects are read while the release waits for them. */
     public static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
@@ -51,7 +54,7 @@ public record ObjectsSnapshot(
     }
 
     /** Returns the action for a release that needs the objects but could not read them. */
-    Optional<RolloutAction> unreadable() {
+    public Optional<RolloutAction> unreadable() {
         return failure.map(cause -> cause.passing()
                 ? new RolloutAction.Wait(
                         "the objects of the manifests to be readable: " + cause.getMessage(), POLL_INTERVAL)

@@ -21,7 +21,7 @@ public enum ObjectsStage {
     /** The rollback has reported the objects that it leaves behind. */
     REPORTED;
 
-    String label() {
+    public String label() {
         return name().toLowerCase(Locale.ROOT);
     }
 

@@ -29,6 +29,15 @@ public record Follower(
         return fields.name();
     }
 
+    public Follower with(PodTemplateSpec template) {
+        return new Follower(fields, selector, oldTemplate, template, limits, applied);
+    }
+
+    /** False for a Deployment that is only held while another tool applies the new version. */
+    public boolean changes() {
+        return !TemplateHash.same(oldTemplate, newTemplate);
+    }
+
     /**
      * Returns the settings for releasing this Deployment. Routes are changed only for the app's own Deployment.
      *

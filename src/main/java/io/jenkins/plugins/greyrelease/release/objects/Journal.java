@@ -1,6 +1,10 @@
 package io.jenkins.plugins.greyrelease.release.objects;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.databind.JsonNode;
+import edu.umd.cs.findbugs.annotations.CheckForNull;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.jenkins.plugins.greyrelease.kube.Cluster;
@@ -9,12 +13,7 @@ import io.jenkins.plugins.greyrelease.release.state.KubeCalls;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
 import io.jenkins.plugins.greyrelease.runtime.Json;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,8 +22,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.zip.GZIPInputStream;
-import java.util.zip.GZIPOutputStream;
 
 /**
  * Everything that a release changes in one cluster apart from the app's pod template. It is stored in the cluster
@@ -37,8 +34,16 @@ import java.util.zip.GZIPOutputStream;
  * @param fromRevision the revision number of the app's Deployment before the release
  * @param workload the change to the app's Deployment outside the pod template
  * @param objects the changes to all objects that are not released in batches
+ * @param delegation null unless another tool applies the objects
  */
-public record Journal(long fromRevision, ObjectChange workload, List<Follower> followers, List<ObjectChange> objects) {
+public record Journal(
+        long fromRevision,
+        ObjectChange workload,
+        List<Follower> followers,
+        List<ObjectChange> objects,
+
+        @CheckForNull @JsonInclude(JsonInclude.Include.NON_NULL)
+        Delegation delegation) {
     /** The maximum compressed size. A Secret can hold 1 MiB. */
     public static final int MAX_BYTES = 900_000;
 
@@ -51,12 +56,40 @@ public record Journal(long fromRevision, ObjectChange workload, List<Follower> f
     /** The key includes the format, so that a future format can be told apart. */
     private static final String KEY = "journal-v1.json.gz";
 
-    private static final int MAX_JSON_BYTES = 64 << 20;
-
     public Journal {
         Objects.requireNonNull(workload);
         followers = List.copyOf(followers);
         objects = List.copyOf(objects);
+    }
+
+    public Journal(long fromRevision, ObjectChange workload, List<Follower> followers, List<ObjectChange> objects) {
+        this(fromRevision, workload, followers, objects, null);
+    }
+
+    public Optional<Delegation> delegated() {
+        return Optional.ofNullable(delegation);
+    }
+
+    /** See {@link Delegation#captured}. */
+    public boolean hasCaptured() {
+        return delegated().filter(Delegation::captured).isPresent();
+    }
+
+    public Optional<HelmPlan> helmPlan() {
+        return delegated().flatMap(Delegation::helmPlan);
+    }
+
+    /** Returns a copy with the new pod templates that were read from the held workloads, by name. */
+    public Journal withCaptured(Map<String, PodTemplateSpec> templates) {
+        PodTemplateSpec own = templates.get(workload.name());
+        return new Journal(
+                fromRevision,
+                workload,
+                followers.stream()
+                        .map(each -> each.with(templates.get(each.name())))
+                        .toList(),
+                objects,
+                delegated().orElseThrow().withCaptured(own));
     }
 
     /** Whether the release installs the app for the first time. */
@@ -71,6 +104,7 @@ public record Journal(long fromRevision, ObjectChange workload, List<Follower> f
         objects.forEach(each -> hashes.put(each.named(), each.overwrittenHash()));
         followers.forEach(each -> hashes.put(
                 each.fields().named(), each.fields().overwrittenHash() + "-" + TemplateHash.of(each.oldTemplate())));
+        helmPlan().ifPresent(plan -> hashes.putAll(plan.overwritten()));
         return hashes;
     }
 
@@ -106,9 +140,10 @@ public record Journal(long fromRevision, ObjectChange workload, List<Follower> f
 
     /** Parses the Secret. Returns empty if it was corrupted. */
     public static Optional<Journal> read(Secret secret) {
-        try (InputStream json = new GZIPInputStream(new ByteArrayInputStream(
-                Base64.getDecoder().decode(secret.getData().getOrDefault(KEY, ""))))) {
-            return Optional.ofNullable(Json.treeToValue(Json.readTree(json.readNBytes(MAX_JSON_BYTES)), Journal.class));
+        try {
+            JsonNode json =
+                    Json.gunzip(Base64.getDecoder().decode(secret.getData().getOrDefault(KEY, "")));
+            return Optional.ofNullable(Json.treeToValue(json, Journal.class));
         } catch (IOException | IllegalArgumentException e) {
             // Callers report a corrupted journal in the same way as a deleted one.
             return Optional.empty();
@@ -127,12 +162,6 @@ public record Journal(long fromRevision, ObjectChange workload, List<Follower> f
     }
 
     public byte[] compressed() {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (OutputStream gzip = new GZIPOutputStream(bytes)) {
-            gzip.write(Json.bytes(this));
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot compress the journal in memory", e);
-        }
-        return bytes.toByteArray();
+        return Json.gzip(this);
     }
 }

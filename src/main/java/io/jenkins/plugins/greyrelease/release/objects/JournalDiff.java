@@ -26,8 +26,10 @@ public final class JournalDiff {
                         ? List.of(journal.workload().named() + ": installed for the first time")
                         : List.of());
         // A log shows only the first lines, and they should tell whose pods are replaced.
-        journal.followers()
-                .forEach(each -> lines.add(each.fields().named() + ": released in the same batches ("
+        journal.followers().stream()
+                .filter(each -> each.changes() || journal.helmPlan().isEmpty())
+                .forEach(each -> lines.add(each.fields().named() + ": released in the same batches"
+                        + (each.changes() ? "" : " if the command changes it") + " ("
                         + CountText.of(each.limits().desired(), "pod") + ")"));
         lines(journal.workload()).stream()
                 .filter(line -> !line.endsWith(": " + WITHOUT_BATCHES))
@@ -38,10 +40,12 @@ public final class JournalDiff {
             lines.addAll(lines(follower.fields()));
         }
         journal.objects().forEach(each -> lines.addAll(lines(each)));
+        journal.helmPlan().ifPresent(plan -> lines.addAll(plan.diff()));
         return lines;
     }
 
-    private static List<String> lines(ObjectChange change) {
+    /** Returns the lines for one object. */
+    public static List<String> lines(ObjectChange change) {
         ObjectNode before = shown(change.before());
         // The admitted content of a new object would add every default value.
         ObjectNode after = shown(change.creates() ? change.after() : change.admitted());

@@ -42,6 +42,19 @@ public record ObjectChange(ObjectNode before, ObjectNode after, ObjectNode admit
         return content;
     }
 
+    /** Returns a change that writes no field of a workload. It only records which release had applied the workload. */
+    public static ObjectChange none(HasMetadata workload) {
+        ObjectNode content = ObjectContent.of(workload);
+        return new ObjectChange(content, content, content).withoutTemplate();
+    }
+
+    /** Returns the part of the change that is outside the pod template. */
+    public ObjectChange withoutTemplate() {
+        ObjectChange copy = new ObjectChange(before.deepCopy(), after.deepCopy(), admitted.deepCopy());
+        List.of(copy.before, copy.after, copy.admitted).forEach(FieldPath.TEMPLATE::remove);
+        return copy;
+    }
+
     public Kind<HasMetadata> kind() {
         return ObjectKinds.kindOf(after);
     }
@@ -83,7 +96,7 @@ public record ObjectChange(ObjectNode before, ObjectNode after, ObjectNode admit
      * left out, because the hash could be used to guess them. Saved plans contain this hash, so never change how it is
      * computed.
      */
-    String overwrittenHash() {
+    public String overwrittenHash() {
         boolean isSecret = kind().equals(Kind.SECRET);
         String fields = written().stream()
                 .filter(path -> !path.equals(FieldPath.LAST_APPLIED) && !path.equals(FieldPath.APPLIED_BY))

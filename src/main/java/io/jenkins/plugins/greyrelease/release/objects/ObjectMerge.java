@@ -30,7 +30,11 @@ final class ObjectMerge {
      * @param file the {@link ObjectContent} in the manifest
      */
     static ObjectNode of(Kind<?> kind, ObjectNode file, HasMetadata live) {
-        JsonNode before = lastApplied(live);
+        return of(kind, lastApplied(live), file, live);
+    }
+
+    /** Merges with a known previous file, as Helm does. */
+    static ObjectNode of(Kind<?> kind, JsonNode before, ObjectNode file, HasMetadata live) {
         ObjectNode now = ObjectContent.of(live);
         // If the file omits one of these maps, remove only the entries that were applied, not those of other clients.
         ObjectNode wanted = file.deepCopy();
@@ -77,7 +81,7 @@ final class ObjectMerge {
     }
 
     /** Returns the last applied file. If it is unknown or corrupted, no field is removed. */
-    private static JsonNode lastApplied(HasMetadata live) {
+    static JsonNode lastApplied(HasMetadata live) {
         try {
             if (Workloads.annotation(live, ObjectContent.LAST_APPLIED).isEmpty()) {
                 return appliedOnServer(live);

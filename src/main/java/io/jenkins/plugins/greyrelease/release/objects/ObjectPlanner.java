@@ -52,6 +52,16 @@ public record ObjectPlanner(Cluster cluster, String namespace) {
                 .isEmpty();
     }
 
+    /** Whether the last applied manifest had this field of {@code spec}. The object must come from {@link #find}. */
+    public static boolean wasApplied(HasMetadata live, String field) {
+        return ObjectMerge.lastApplied(live).path("spec").has(field)
+                || live.getMetadata().getManagedFields().stream()
+                        .anyMatch(entry -> "Apply".equals(entry.getOperation())
+                                && Json.<JsonNode>valueToTree(entry)
+                                        .at("/fieldsV1/f:spec")
+                                        .has("f:" + field));
+    }
+
     /** Plans to apply an object as {@code kubectl apply} would. */
     public CompletableFuture<Planned> apply(ObjectNode file, Optional<HasMetadata> live) {
         ObjectNode before = live.map(ObjectChange::content).orElseGet(Json::createObjectNode);
@@ -84,6 +94,16 @@ public record ObjectPlanner(Cluster cluster, String namespace) {
         ObjectNode after = ObjectChange.content(wanted);
         FieldPath.APPLIED_BY.copy(before, after);
         return dryRun(before, after, Optional.of(live), isWorkload ? FieldPath.TEMPLATE::remove : content -> {});
+    }
+
+    /** Predicts what Helm makes of an object whose manifest changes from {@code previous} to {@code file}. */
+    public CompletableFuture<Planned> upgrade(JsonNode previous, ObjectNode file, Optional<HasMetadata> live) {
+        ObjectNode before = live.map(ObjectChange::content).orElseGet(Json::createObjectNode);
+        ObjectNode after = live.map(each -> ObjectMerge.of(ObjectKinds.kindOf(file), previous, file, each))
+                .orElse(file)
+                .deepCopy();
+        FieldPath.LAST_APPLIED.copy(before, after);
+        return dryRun(before, after, live, content -> {});
     }
 
     private static ObjectNode merged(ObjectNode declared, Optional<HasMetadata> live) {

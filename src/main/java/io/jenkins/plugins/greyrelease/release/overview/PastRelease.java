@@ -107,9 +107,7 @@ public record PastRelease(
                 .map(Line::event)
                 .sorted(Comparator.comparing(RecordedEvent::at))
                 .toList();
-        Optional<ReleaseStartDetails> startDetails = events.stream()
-                .flatMap(each -> ReleaseStartDetails.in(each).stream())
-                .findFirst();
+        Optional<ReleaseStartDetails> startDetails = ReleaseStartDetails.in(events);
         Optional<ReleaseOrigin> origin = records.values().stream()
                 .flatMap(each -> each.origin(release).stream())
                 .findFirst();

@@ -20,7 +20,8 @@ public final class ManifestRules {
             Set.of(OWN_PREFIX + "followed-within", OWN_PREFIX + "ingress-controller");
 
     /** The annotations that stay after a release has ended. */
-    private static final Set<String> LASTING = Set.of(ReleaseLabels.APPLIED_BY, ReleaseLabels.INSTALLED_BY);
+    private static final Set<String> LASTING =
+            Set.of(ReleaseLabels.APPLIED_BY, ReleaseLabels.INSTALLED_BY, ReleaseLabels.KEPT);
 
     private ManifestRules() {}
 

@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServicePort;
 import io.jenkins.plugins.greyrelease.kube.Selector;
 import io.jenkins.plugins.greyrelease.manifest.ObjectContent;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.objects.AppliedBy;
 import io.jenkins.plugins.greyrelease.release.objects.ObjectChange;
@@ -24,7 +25,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -44,23 +47,47 @@ public record ObjectRules(
     private static final String REMOVE =
             ". Remove it from the manifests, or make it equal to the object in the cluster";
 
+    /** @param running all workloads of the namespace */
+    public static ObjectRules of(
+            ReleaseSpec spec,
+            List<HasMetadata> declared,
+            Map<String, PodTemplateSpec> updated,
+            List<HasMetadata> running) {
+        Set<String> names = declared.stream().map(Workloads::named).collect(Collectors.toSet());
+        Map<Boolean, Map<String, PodTemplateSpec>> templates = running.stream()
+                .filter(each -> !Workloads.isCanary(each))
+                .collect(Collectors.partitioningBy(
+                        each -> names.contains(Workloads.named(each)),
+                        Collectors.toMap(Workloads::named, WorkloadFields::template)));
+        return new ObjectRules(spec, new TreeMap<>(templates.get(true)), updated, new TreeMap<>(templates.get(false)));
+    }
+
     /** Returns why the change must not be made. */
     public List<String> problems(ObjectPlanner.Planned planned, boolean acceptsSharedConfig) {
-        return Stream.of(
-                        planned.live().flatMap(this::owner),
-                        otherApp(planned),
-                        acceptsSharedConfig
-                                ? Optional.<String>empty()
-                                : sharedConfig(planned.change())
-                                        .map(
-                                                reason -> reason
-                                                        + ". Old pods would get the new content too, so no batch would protect them. Add a hash of the content to the"
-                                                        + " object's name, as the generators of kustomize do, or set 'sharedConfig' to 'accept'"),
-                        podsCutOff(planned))
-                .flatMap(Optional::stream)
-                .limit(1)
+        return planned
+                .live()
+                .flatMap(this::owner)
+                .or(() -> otherApp(planned))
+                .or(() -> harm(planned, acceptsSharedConfig))
                 .map(reason -> planned.change().named() + " " + reason)
+                .stream()
                 .toList();
+    }
+
+    /** Returns how the change would harm running pods. */
+    public Optional<String> harm(ObjectPlanner.Planned planned, boolean acceptsSharedConfig) {
+        return sharedConfig(planned.change())
+                .filter(reason -> !acceptsSharedConfig)
+                .map(reason -> reason
+                        + ". Old pods would get the new content too, so no batch would protect them. Add a hash of the content to the"
+                        + " object's name, as the generators of kustomize do, or set 'sharedConfig' to 'accept'")
+                .or(() -> podsCutOff(planned));
+    }
+
+    public Optional<String> sharedConfigWarning(ObjectChange change) {
+        return sharedConfig(change)
+                .map(reason ->
+                        change.named() + " " + reason + ". The change reaches those pods before the first batch");
     }
 
     /** Returns why the existing object is not this release's to change. */
@@ -136,7 +163,7 @@ public record ObjectRules(
     }
 
     /** Describes the keys that change or disappear while running pods read them. Added keys are harmless. */
-    public Optional<String> sharedConfig(ObjectChange change) {
+    private Optional<String> sharedConfig(ObjectChange change) {
         Set<String> keys = new TreeSet<>();
         Set<String> readers = new TreeSet<>();
         for (String field : List.of("data", "binaryData")) {

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.release.preflight;
 
+import io.jenkins.plugins.greyrelease.deploy.Deployer;
 import io.jenkins.plugins.greyrelease.extension.Extensions;
 import io.jenkins.plugins.greyrelease.image.Registries;
 import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
@@ -30,7 +31,15 @@ public record ProcessContext(
         Extensions extensions,
         String holder,
         ProcessProof proof,
-        WorkloadStrategy strategy) {
+        WorkloadStrategy strategy,
+        Deployer deployer) {
+
+    /** Returns the context for a release whose step has this deployer. */
+    public ProcessContext with(Deployer own) {
+        return new ProcessContext(
+                fleets, registries, scheduler, ids, informers, extensions, holder, proof, strategy, own);
+    }
+
     public Fleet fleet() {
         return fleets.get();
     }

@@ -58,7 +58,8 @@ public final class ReleaseRemarks {
      */
     public static List<String> patched(ReleaseSpec spec, Collection<RolloutContext> contexts) {
         List<RolloutContext> changing = contexts.stream()
-                .filter(context -> showsDiff(spec.change().in(context.name())))
+                .filter(context -> showsDiff(spec.change().in(context.name()))
+                        || context.journal().isPresent() && !spec.isRollback())
                 .filter(context -> !context.alreadyReleased()
                         && context.oldTemplate().isPresent()
                         && context.newTemplate().isPresent())

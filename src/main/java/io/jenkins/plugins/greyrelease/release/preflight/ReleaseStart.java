@@ -194,7 +194,7 @@ public final class ReleaseStart {
     }
 
     private CompletableFuture<PreflightResult> check(FleetMember cluster) {
-        return process.strategy().preflight(cluster, spec, newId, imageSources, process.traffic());
+        return process.strategy().preflight(cluster, spec, newId, imageSources, process.traffic(), process.deployer());
     }
 
     /**
@@ -314,7 +314,8 @@ public final class ReleaseStart {
 
     /** Adds the stored journal, so that approvers see all changes of a resumed release. */
     private CompletableFuture<RolloutContext> withJournal(RolloutContext context, HasMetadata stable) {
-        if (Workloads.label(stable, ReleaseLabels.OBJECTS).isEmpty()) {
+        if (Workloads.label(stable, ReleaseLabels.OBJECTS).isEmpty()
+                || context.journal().isPresent()) {
             return CompletableFuture.completedFuture(context);
         }
         String name = Journal.secretName(spec.app(), Workloads.label(stable, ReleaseLabels.RELEASE));

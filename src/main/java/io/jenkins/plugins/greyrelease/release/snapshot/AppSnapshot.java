@@ -56,6 +56,12 @@ public record AppSnapshot(
         rejected = Set.copyOf(rejected);
     }
 
+    /** Whether the app's workload exists and is not being deleted. */
+    public boolean hasLiveStable() {
+        return stable.filter(each -> each.getMetadata().getDeletionTimestamp() == null)
+                .isPresent();
+    }
+
     /**
      * Returns a copy in which {@code progressedAt} and the routes are replaced. Each of the given routes includes the
      * time at which it last changed.

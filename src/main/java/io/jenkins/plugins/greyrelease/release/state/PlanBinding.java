@@ -105,11 +105,17 @@ public final class PlanBinding {
             return "manifests " + apply.manifests().hash()
                     + (apply.acceptsSharedConfig() ? " with shared configuration" : "");
         }
+        if (change instanceof Change.Delegated delegated) {
+            return delegated(delegated, delegated.fingerprint());
+        }
         if (change instanceof Change.PerCluster each) {
             String all = each.changes().entrySet().stream()
                     .map(entry -> entry.getKey() + "=" + change(entry.getValue()))
                     .collect(Collectors.joining(";"));
             String hash = Hashes.sha256(all).substring(0, 16);
+            if (each.in(each.changes().firstKey()) instanceof Change.Delegated delegated) {
+                return delegated(delegated, hash);
+            }
             return each.changes().values().stream().anyMatch(Change.Apply.class::isInstance)
                     ? "manifests " + hash
                     : manifest(hash);
@@ -126,6 +132,12 @@ public final class PlanBinding {
         return earlier.version()
                 .map(PlanBinding::describeRollback)
                 .orElseGet(() -> "earlier " + earlier.to().orElse(""));
+    }
+
+    private static String delegated(Change.Delegated change, String hash) {
+        return change.image().map(image -> change(image) + " with ").orElse("")
+                + change.tool().type().parameter() + " " + hash
+                + (change.acceptsSharedConfig() ? " with shared configuration" : "");
     }
 
     private static String describeConfig(Configuration config) {

@@ -177,6 +177,15 @@ public final class ReleaseLabels {
     /** A label on each Secret that holds a journal. Its value is the name of the app. */
     public static final String JOURNAL = PREFIX + "journal";
 
+    /** The {@link HoldState} of a Deployment whose new version another tool applies. */
+    public static final String HOLD = PREFIX + "hold";
+
+    /** The last command of that tool, and whether it has ended. Set on the app's Deployment. */
+    public static final String COMMAND = PREFIX + "command";
+
+    /** An annotation on an object that Helm must not delete until the release has ended. */
+    public static final String KEPT = PREFIX + "kept";
+
     private ReleaseLabels() {}
 
     /**

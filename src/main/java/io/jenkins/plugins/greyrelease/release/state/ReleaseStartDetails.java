@@ -2,10 +2,12 @@ package io.jenkins.plugins.greyrelease.release.state;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.jenkins.plugins.greyrelease.release.ReleaseEvent;
 import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The details of a release in one cluster. They are stored in that cluster's release record, in the line for the start
@@ -72,6 +74,13 @@ public record ReleaseStartDetails(
                     node.path("toTemplate").asText()));
         }
         return Optional.empty();
+    }
+
+    /** Reads the details from the lines of one release. A correction takes precedence over the line for the start. */
+    public static Optional<ReleaseStartDetails> in(List<RecordedEvent> events) {
+        return Stream.concat(events.stream().filter(event -> event.is(ReleaseEvent.Kind.WROTE)), events.stream())
+                .flatMap(event -> in(event).stream())
+                .findFirst();
     }
 
     private static List<String> texts(JsonNode array) {

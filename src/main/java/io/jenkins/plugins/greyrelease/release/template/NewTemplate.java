@@ -6,9 +6,12 @@ import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
 import io.jenkins.plugins.greyrelease.plan.Problems;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec.Change;
 import io.jenkins.plugins.greyrelease.release.RollbackTarget;
+import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
+import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
 import io.jenkins.plugins.greyrelease.release.state.WorkloadRevision;
 import io.jenkins.plugins.greyrelease.release.version.NamedVersion;
 import io.jenkins.plugins.greyrelease.release.version.RevisionHistory;
+import io.jenkins.plugins.greyrelease.runtime.Hashes;
 import java.util.List;
 import java.util.Optional;
 
@@ -73,5 +76,15 @@ public final class NewTemplate {
                         .isEmpty())
                 .findFirst()
                 .map(RevisionHistory.Revision::template);
+    }
+
+    /** Returns a template that differs only by an annotation, which is derived from the template and the given hash. */
+    public static PodTemplateSpec marked(PodTemplateSpec wanted, String hash) {
+        String value = Hashes.sha256(TemplateHash.of(wanted) + hash).substring(0, 16);
+        return wanted.edit()
+                .editOrNewMetadata()
+                .addToAnnotations(ReleaseLabels.MANIFESTS, value)
+                .endMetadata()
+                .build();
     }
 }

@@ -55,9 +55,7 @@ public record ClusterHistory(HasMetadata stable, RevisionHistory revisions, AppR
         if (rolledBack(release)) {
             return Optional.of(new Remains.Gone("has already been rolled back"));
         }
-        Optional<ReleaseStartDetails> start = record.of(release).stream()
-                .flatMap(line -> ReleaseStartDetails.in(line).stream())
-                .findFirst();
+        Optional<ReleaseStartDetails> start = ReleaseStartDetails.in(record.of(release));
         if (start.isEmpty()) {
             return firstRevisionOf(release)
                     .map(created -> created.hasPodsOf(revisions.now().template())

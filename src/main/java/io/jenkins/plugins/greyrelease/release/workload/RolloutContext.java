@@ -11,6 +11,7 @@ import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.TrafficPolicy;
 import io.jenkins.plugins.greyrelease.release.decide.RolloutProgress;
 import io.jenkins.plugins.greyrelease.release.decide.RolloutProgress.Stage;
+import io.jenkins.plugins.greyrelease.release.objects.Delegation;
 import io.jenkins.plugins.greyrelease.release.objects.Journal;
 import io.jenkins.plugins.greyrelease.release.snapshot.PodCounts;
 import io.jenkins.plugins.greyrelease.release.state.CheckProgress;
@@ -24,6 +25,7 @@ import io.jenkins.plugins.greyrelease.release.template.UnappliedFields;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The state of one cluster at the time that a release starts or resumes.
@@ -232,12 +234,17 @@ public record RolloutContext(
                 journal);
     }
 
+    /** If another tool applies the new version, the journal is also the source of both pod templates. */
     public RolloutContext withJournal(Optional<Journal> changes) {
+        Optional<Delegation> delegation = changes.flatMap(Journal::delegated);
+        boolean installs = changes.filter(Journal::installs).isPresent();
         return new RolloutContext(
                 member,
                 selector,
-                newTemplate,
-                oldTemplate,
+                delegation.map(Delegation::newTemplate).or(() -> newTemplate),
+                delegation
+                        .map(each -> installs ? each.newTemplate() : each.oldTemplate())
+                        .or(() -> oldTemplate),
                 limits,
                 progress,
                 pods,
@@ -296,7 +303,8 @@ public record RolloutContext(
 
     /** Whether the release had started in this cluster before this process became its owner. */
     public boolean hasStarted() {
-        return batch() > 0 || progress.stage() != Stage.UNTOUCHED && progress.stage() != Stage.FORWARD;
+        return batch() > 0
+                || !Set.of(Stage.UNTOUCHED, Stage.RESERVED, Stage.FORWARD).contains(progress.stage());
     }
 
     public String name() {

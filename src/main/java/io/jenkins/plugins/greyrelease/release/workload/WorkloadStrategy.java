@@ -1,6 +1,7 @@
 package io.jenkins.plugins.greyrelease.release.workload;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.jenkins.plugins.greyrelease.deploy.Deployer;
 import io.jenkins.plugins.greyrelease.kube.Cluster;
 import io.jenkins.plugins.greyrelease.kube.Selector;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
@@ -38,7 +39,12 @@ public interface WorkloadStrategy extends WorkloadModel {
      * @param release the ID that a new release would have
      */
     CompletableFuture<PreflightResult> preflight(
-            FleetMember member, ReleaseSpec spec, String release, ImageSources images, TrafficBackends traffic);
+            FleetMember member,
+            ReleaseSpec spec,
+            String release,
+            ImageSources images,
+            TrafficBackends traffic,
+            Deployer deployer);
 
     /**
      * Reads the progress of the release that has locked this workload.
@@ -65,10 +71,7 @@ public interface WorkloadStrategy extends WorkloadModel {
 
     /** Returns the next action in one cluster. Has no side effects. */
     default RolloutAction next(AppSnapshot snapshot, RolloutGoal goal, RolloutSettings settings) {
-        boolean exists = snapshot.stable()
-                .filter(workload -> workload.getMetadata().getDeletionTimestamp() == null)
-                .isPresent();
-        return exists
+        return snapshot.hasLiveStable()
                 ? RolloutDecision.next(decide(snapshot, goal, settings))
                 : RolloutDecision.gone(kind(), snapshot, goal, settings);
     }
@@ -88,5 +91,10 @@ public interface WorkloadStrategy extends WorkloadModel {
         return cluster.list(revisionKind(), namespace, Selector.EVERYTHING)
                 .thenApply(
                         listing -> listing.items().stream().map(this::revision).toList());
+    }
+
+    /** Returns how to hold a workload of this kind, or empty if it cannot be held. */
+    default Optional<WorkloadHold> hold() {
+        return Optional.empty();
     }
 }

@@ -34,6 +34,7 @@ import java.util.stream.Stream;
  *     {@code config} or {@code patch} is given
  * @param manifest the path of a file with the Deployment's YAML
  * @param manifests all objects of the app
+ * @param tool the tool that applies the new version
  * @param config the new configuration
  * @param patch other changes to the pod template
  * @param namespace the app's namespace in every cluster
@@ -55,6 +56,7 @@ public record CanaryBatchArgs(
         Optional<String> image,
         Optional<String> manifest,
         Optional<ManifestsArgument> manifests,
+        Optional<ToolArgument> tool,
         Optional<ConfigArgument> config,
         Optional<PatchArgument> patch,
         String namespace,
@@ -74,7 +76,7 @@ public record CanaryBatchArgs(
                     + " unless 'manifest', 'config' or 'patch' is set.")
             .matching(NamePatterns.IMAGE, NamePatterns.IMAGE_ALLOWED);
     private static final Parameter<String> CANARY_IMAGE = IMAGE.help(
-            "Image to release, with a tag or digest. Required unless 'manifests', 'kustomize', 'manifest', 'config' or 'patch' is set."
+            "Image to release, with a tag or digest. Required unless 'manifests', 'kustomize', 'helm', 'deploy', 'manifest', 'config' or 'patch' is set."
                     + " With 'manifests' or 'kustomize', it replaces the images from the same repository in all Deployments, Jobs and CronJobs.");
     static final Parameter<String> MANIFEST = Parameter.text("manifest", "Manifest file")
             .help(
@@ -168,6 +170,8 @@ public record CanaryBatchArgs(
                     CANARY_IMAGE,
                     ManifestsArgument.MANIFESTS,
                     ManifestsArgument.KUSTOMIZE,
+                    ToolArgument.HELM,
+                    ToolArgument.DEPLOY,
                     ManifestsArgument.SHARED_CONFIG,
                     ManifestsArgument.INSTALL,
                     MANIFEST,
@@ -191,7 +195,7 @@ public record CanaryBatchArgs(
                     MAX_FAILED_CLUSTERS,
                     TrafficArgument.PARAMETER,
                     STRICT,
-                    GITOPS,
+                    ToolArgument.GITOPS,
                     PLAN,
                     SUPERSEDE,
                     WITHOUT)
@@ -281,11 +285,14 @@ public record CanaryBatchArgs(
     private static CanaryBatchArgs read(ArgumentReader reader, Batches batches, Timing timing, TrafficPolicy traffic) {
         Optional<String> container = reader.find(CONTAINER);
         String namespace = reader.get(NAMESPACE);
+        String app = reader.get(APP);
+        ManifestsArgument.Options options = ManifestsArgument.Options.read(reader);
         CanaryBatchArgs args = new CanaryBatchArgs(
-                reader.get(APP),
+                app,
                 reader.find(IMAGE),
                 reader.find(MANIFEST),
-                ManifestsArgument.read(reader, namespace),
+                ManifestsArgument.read(reader, namespace, options),
+                ToolArgument.read(reader, app, options),
                 ConfigArgument.read(reader, container),
                 PatchArgument.read(reader),
                 namespace,
@@ -297,7 +304,7 @@ public record CanaryBatchArgs(
                 failures(reader),
                 reader.get(FAIL_ON_UNSTABLE),
                 traffic.forAppIn(namespace),
-                reader.get(GITOPS) == Gitops.HANDLED,
+                !ToolArgument.commits(reader) && reader.get(GITOPS) == Gitops.HANDLED,
                 reader.get(SUPERSEDE),
                 reader.get(WITHOUT));
         args.checkCombinations(reader);
@@ -310,7 +317,12 @@ public record CanaryBatchArgs(
     }
 
     private static PodLimits limits(ArgumentReader reader) {
-        return new PodLimits(reader.get(CAPACITY), reader.find(MAX_SURGE), reader.find(MAX_UNAVAILABLE));
+        Capacity capacity = reader.get(CAPACITY);
+        // Only surge mode leaves the replica count as it is in Git.
+        return new PodLimits(
+                capacity == Capacity.AUTO && ToolArgument.commits(reader) ? Capacity.SURGE : capacity,
+                reader.find(MAX_SURGE),
+                reader.find(MAX_UNAVAILABLE));
     }
 
     private static Timing timing(ArgumentReader reader, Parameter<Duration> soak) {
@@ -323,7 +335,7 @@ public record CanaryBatchArgs(
 
     private void checkCombinations(ArgumentReader reader) {
         TrafficArgument.checkCombinations(reader, traffic, batches.sizes().size(), limits.capacity());
-        if (!ManifestsArgument.isGiven(reader)) {
+        if (!ManifestsArgument.isGiven(reader) && tool.isEmpty()) {
             checkVersion(reader);
         }
         if (batches.spread() != Spread.SEQUENCE) {

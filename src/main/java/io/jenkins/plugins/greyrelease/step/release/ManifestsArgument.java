@@ -32,12 +32,12 @@ public record ManifestsArgument(ManifestSource source, boolean acceptsSharedConf
     static final Parameter<SharedConfig> SHARED_CONFIG = Parameter.choice(
                     "sharedConfig", "Changes to shared configuration", SharedConfig.class)
             .help(
-                    "Action if 'manifests' or 'kustomize' changes a ConfigMap or Secret that running pods read: 'refuse'"
+                    "Action if 'manifests', 'kustomize' or 'helm' changes a ConfigMap or Secret that running pods read: 'refuse'"
                             + " (reject the release) or 'accept' (allow the release). The old pods can then read the new content before any check has passed.");
 
     static final Parameter<Boolean> INSTALL = Parameter.flag("install", "Install if missing")
             .help(
-                    "Whether to create the app in those of the listed 'clusters' that do not have it. Requires 'manifests' or 'kustomize'."
+                    "Whether to create the app in those of the listed 'clusters' that do not have it. Requires 'manifests', 'kustomize' or 'helm'."
                             + " A rollback never deletes a first installation.");
 
     enum SharedConfig {
@@ -45,28 +45,40 @@ public record ManifestsArgument(ManifestSource source, boolean acceptsSharedConf
         ACCEPT
     }
 
+    /** The arguments that manifests and charts have in common. */
+    record Options(boolean acceptsSharedConfig, boolean installs) {
+
+        static Options read(ArgumentReader reader) {
+            boolean hasObjects = isGiven(reader) || reader.has(ToolArgument.HELM);
+            boolean accepts = reader.get(SHARED_CONFIG) == SharedConfig.ACCEPT;
+            if (accepts && !hasObjects) {
+                reader.misplaced(
+                        SHARED_CONFIG, "is only valid with {0}, {1} or {2}", MANIFESTS, KUSTOMIZE, ToolArgument.HELM);
+            }
+            boolean installs = reader.get(INSTALL);
+            if (installs && !hasObjects) {
+                reader.misplaced(
+                        INSTALL, "is only valid with {0}, {1} or {2}", MANIFESTS, KUSTOMIZE, ToolArgument.HELM);
+            } else if (installs && !reader.has(CommonParameters.CLUSTERS)) {
+                reader.misplaced(
+                        INSTALL,
+                        "requires {0}, so that the app is not installed in every cluster by accident",
+                        CommonParameters.CLUSTERS);
+            }
+            return new Options(accepts, installs);
+        }
+    }
+
     /** Parses the arguments, and records their conflicts with other arguments. */
-    static Optional<ManifestsArgument> read(ArgumentReader reader, String namespace) {
-        boolean accepts = reader.get(SHARED_CONFIG) == SharedConfig.ACCEPT;
+    static Optional<ManifestsArgument> read(ArgumentReader reader, String namespace, Options options) {
         if (isGiven(reader)) {
             checkConflicts(reader, reader.has(MANIFESTS) ? MANIFESTS : KUSTOMIZE);
-        } else if (accepts) {
-            reader.misplaced(SHARED_CONFIG, "is only valid with {0} or {1}", MANIFESTS, KUSTOMIZE);
-        }
-        boolean installs = reader.get(INSTALL);
-        if (installs && !isGiven(reader)) {
-            reader.misplaced(INSTALL, "is only valid with {0} or {1}", MANIFESTS, KUSTOMIZE);
-        } else if (installs && !reader.has(CommonParameters.CLUSTERS)) {
-            reader.misplaced(
-                    INSTALL,
-                    "requires {0}, so that the app is not installed in every cluster by accident",
-                    CommonParameters.CLUSTERS);
         }
         return reader.find(MANIFESTS)
                 .map(path -> new ManifestSource(ManifestSource.Format.FILES, path, namespace))
                 .or(() -> reader.find(KUSTOMIZE)
                         .map(path -> new ManifestSource(ManifestSource.Format.KUSTOMIZE, path, namespace)))
-                .map(source -> new ManifestsArgument(source, accepts, installs));
+                .map(source -> new ManifestsArgument(source, options.acceptsSharedConfig(), options.installs()));
     }
 
     static boolean isGiven(ArgumentReader reader) {

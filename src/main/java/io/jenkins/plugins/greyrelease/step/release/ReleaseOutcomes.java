@@ -27,6 +27,9 @@ final class ReleaseOutcomes {
                             + ". The next release of the app will update them",
                     map(result));
         }
+        if (status == Status.SUCCESS && result.clusters().stream().anyMatch(ReleaseResult.ClusterResult::open)) {
+            return StepOutcome.partial(result.reason(), map(result));
+        }
         return new StepOutcome(
                 status, result.message(), map(result), status == Status.REFUSED && !unreachable.isEmpty());
     }
@@ -61,6 +64,9 @@ final class ReleaseOutcomes {
             cluster.put("ended", resultName(each.ended()));
             cluster.put("pods", each.pods());
             cluster.put("reason", each.reason());
+            if (each.open()) {
+                cluster.put("open", true);
+            }
             clusters.add(cluster);
         }
         Map<String, Object> map = new LinkedHashMap<>();

@@ -135,6 +135,14 @@ public sealed interface ReleaseRequest {
 
         @Override
         public CompletableFuture<ReleaseSpec> spec(StepEnvironment host) {
+            if (args.tool().isPresent()) {
+                return chosen(host.fleet(), args.clusters(), args.namespace(), args.app())
+                        .thenCompose(
+                                names -> new ToolChanges(host, args, args.tool().get())
+                                        .in(names)
+                                        .thenApply(change -> args.spec(names, change)))
+                        .thenCompose(requested -> TagResolver.resolved(host, requested));
+            }
             if (args.manifests().isPresent()) {
                 return apply(host, args.manifests().get());
             }

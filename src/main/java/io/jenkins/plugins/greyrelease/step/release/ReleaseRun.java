@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.step.release;
 
+import io.jenkins.plugins.greyrelease.deploy.Deployer;
 import io.jenkins.plugins.greyrelease.plan.Plan;
 import io.jenkins.plugins.greyrelease.release.BatchReport;
 import io.jenkins.plugins.greyrelease.release.CheckNotes;
@@ -262,5 +263,10 @@ public final class ReleaseRun implements ReleaseHooks {
                 sendNotification(event);
             }
         }
+    }
+
+    @Override
+    public Deployer deployer() {
+        return host.deployer();
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
+import io.jenkins.plugins.greyrelease.deploy.Deployer;
 import io.jenkins.plugins.greyrelease.extension.Extensions;
 import io.jenkins.plugins.greyrelease.image.Registries;
 import io.jenkins.plugins.greyrelease.kube.DeleteOptions;
@@ -45,7 +46,8 @@ class LeaseKeeperTest {
                 Extensions.INCLUDED,
                 holder,
                 proof,
-                WorkloadStrategies.DEFAULT);
+                WorkloadStrategies.DEFAULT,
+                Deployer.NONE);
         return new LeaseKeeper(connection, Specs.of("cart").build(), holder, process, clock::execute);
     }
 

@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
+import io.jenkins.plugins.greyrelease.deploy.Deployer;
 import io.jenkins.plugins.greyrelease.extension.Extensions;
 import io.jenkins.plugins.greyrelease.image.Registries;
 import io.jenkins.plugins.greyrelease.kube.Kind;
@@ -129,7 +130,8 @@ class OtherWorkloadKindTest {
                 Extensions.INCLUDED,
                 "test",
                 ProcessProof.NONE,
-                new PartitionStrategy(running, updated));
+                new PartitionStrategy(running, updated),
+                Deployer.NONE);
         ReleaseSpec spec = Specs.of("db")
                 .image("db:v2")
                 .clusters("c1")

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
+import io.jenkins.plugins.greyrelease.deploy.Deployer;
 import io.jenkins.plugins.greyrelease.hpa.Autoscalers;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
@@ -85,7 +86,12 @@ record PartitionStrategy(PodTemplateSpec before, PodTemplateSpec after) implemen
 
     @Override
     public CompletableFuture<PreflightResult> preflight(
-            FleetMember member, ReleaseSpec spec, String release, ImageSources images, TrafficBackends traffic) {
+            FleetMember member,
+            ReleaseSpec spec,
+            String release,
+            ImageSources images,
+            TrafficBackends traffic,
+            Deployer deployer) {
         return find(member.cluster(), spec.namespace(), spec.app())
                 .thenApply(Optional::orElseThrow)
                 .thenApply(set -> new PreflightResult.Ready(

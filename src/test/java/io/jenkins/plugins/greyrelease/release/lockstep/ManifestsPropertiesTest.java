@@ -20,7 +20,6 @@ import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.Rig;
 import io.jenkins.plugins.greyrelease.simulator.fault.ControllerProcess;
 import io.jenkins.plugins.greyrelease.simulator.fault.ControllerProcess.CrashPoint;
-import io.jenkins.plugins.greyrelease.simulator.fault.Fault;
 import io.jenkins.plugins.greyrelease.simulator.fault.FaultyCluster;
 import io.jenkins.plugins.greyrelease.simulator.fault.PortCall;
 import java.nio.charset.StandardCharsets;
@@ -157,7 +156,7 @@ class ManifestsPropertiesTest {
 
         private ReleaseResult release(ReleaseSpec spec) {
             prepareTrouble();
-            prepareFaults();
+            shop.injectFaults(random, steps);
             ControllerProcess process = new ControllerProcess();
             CrashPoint moment = random.nextBoolean() ? CrashPoint.BEFORE : CrashPoint.AFTER;
             boolean crashes = trouble == Trouble.ROLLED_BACK_BY_USER || random.nextInt(4) > 0;
@@ -194,35 +193,6 @@ class ManifestsPropertiesTest {
                 rig.until(process.deliverLate()::isDone);
             }
             return result;
-        }
-
-        private void prepareFaults() {
-            SplittableRandom delays = random.split();
-            for (String cluster : clusters) {
-                if (random.nextInt(3) == 0) {
-                    steps.add("API errors in " + cluster);
-                    rig.ports
-                            .get(cluster)
-                            .start(Fault.always(Fault.WRITES, Fault.serverError())
-                                    .withProbability(0.1));
-                    rig.ports
-                            .get(cluster)
-                            .start(Fault.always(Fault.WRITES, Fault.conflict()).withProbability(0.1));
-                    rig.ports
-                            .get(cluster)
-                            .start(Fault.always(
-                                            call -> call.reads() && call.kind().equals(Kind.SECRET),
-                                            Fault.serverError())
-                                    .withProbability(0.1));
-                }
-                if (random.nextInt(3) == 0) {
-                    steps.add("slow controllers in " + cluster);
-                    rig.servers
-                            .get(cluster)
-                            .caches()
-                            .lag(Kind.DEPLOYMENT, () -> Duration.ofMillis(delays.nextInt(3000)));
-                }
-            }
         }
 
         private void prepareTrouble() {

@@ -21,12 +21,14 @@ import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.release.template.TemplateDiff;
 import io.jenkins.plugins.greyrelease.runtime.Json;
+import io.jenkins.plugins.greyrelease.simulator.fault.Fault;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
@@ -219,5 +221,30 @@ final class ManifestsRig {
                 .stream()
                 .map(each -> each.getMetadata().getName())
                 .toList();
+    }
+
+    /** Starts API errors and slow controllers in random clusters, and describes them in {@code steps}. */
+    void injectFaults(SplittableRandom random, List<String> steps) {
+        SplittableRandom delays = random.split();
+        for (String cluster : rig.servers.keySet()) {
+            if (random.nextInt(3) == 0) {
+                steps.add("API errors in " + cluster);
+                rig.ports
+                        .get(cluster)
+                        .start(Fault.always(Fault.WRITES, Fault.serverError()).withProbability(0.1));
+                rig.ports
+                        .get(cluster)
+                        .start(Fault.always(Fault.WRITES, Fault.conflict()).withProbability(0.1));
+                rig.ports
+                        .get(cluster)
+                        .start(Fault.always(
+                                        call -> call.reads() && call.kind().equals(Kind.SECRET), Fault.serverError())
+                                .withProbability(0.1));
+            }
+            if (random.nextInt(3) == 0) {
+                steps.add("slow controllers in " + cluster);
+                rig.servers.get(cluster).caches().lag(Kind.DEPLOYMENT, () -> Duration.ofMillis(delays.nextInt(3000)));
+            }
+        }
     }
 }

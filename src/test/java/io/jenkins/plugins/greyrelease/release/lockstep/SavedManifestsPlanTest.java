@@ -47,12 +47,13 @@ class SavedManifestsPlanTest {
 
     private ReleaseForecast forecast() {
         CompletableFuture<ReleaseForecast> forecast = ReleaseForecast.of(
-                rig.settled().fleet(new ControllerProcess()),
-                Registries.NONE,
-                shop.specs(false).build(),
-                rig.time,
-                rig.ids(),
-                Extensions.INCLUDED);
+                ReleaseForecast.context(
+                        rig.settled().fleet(new ControllerProcess()),
+                        Registries.NONE,
+                        rig.time,
+                        rig.ids(),
+                        Extensions.INCLUDED),
+                shop.specs(false).build());
         rig.until(forecast::isDone);
         assertThat(forecast.join().problems()).isEmpty();
         return forecast.join();

@@ -91,7 +91,9 @@ class RollbackConsistencyTest {
                 .isEqualTo(Outcome.RELEASED);
         ReleaseSpec spec = rig.specs("cart", Rig.rest()).earlier().build();
         CompletableFuture<ReleaseForecast> forecast = ReleaseForecast.of(
-                rig.fleet(new ControllerProcess()), rig.registries, spec, rig.time, rig.ids(), Extensions.INCLUDED);
+                ReleaseForecast.context(
+                        rig.fleet(new ControllerProcess()), rig.registries, rig.time, rig.ids(), Extensions.INCLUDED),
+                spec);
         rig.until(forecast::isDone);
         assertThat(forecast.join().remarks())
                 .containsExactly(

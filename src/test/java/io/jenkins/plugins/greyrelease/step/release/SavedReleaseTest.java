@@ -105,7 +105,9 @@ class SavedReleaseTest {
 
     static ReleaseForecast forecast(Rig rig, ReleaseSpec spec) {
         CompletableFuture<ReleaseForecast> forecast = ReleaseForecast.of(
-                rig.fleet(new ControllerProcess()), Registries.NONE, spec, rig.time, rig.ids(), Extensions.INCLUDED);
+                ReleaseForecast.context(
+                        rig.fleet(new ControllerProcess()), Registries.NONE, rig.time, rig.ids(), Extensions.INCLUDED),
+                spec);
         rig.until(forecast::isDone);
         return forecast.join();
     }

@@ -120,7 +120,7 @@ final class BatchDecision {
         int target = Math.max(wanted, view.canarySpec());
         int stableTarget = view.stableIsDesired() || view.settings().surge()
                 ? view.stableSpec()
-                : Math.max(0, view.desired() - target);
+                : Math.max(view.isHeld() ? Math.min(1, view.desired()) : 0, view.desired() - target);
         return raiseStable(view, stableTarget)
                 .or(() -> awaitObserved(view))
                 .or(() -> growCanary(view, target, batch))

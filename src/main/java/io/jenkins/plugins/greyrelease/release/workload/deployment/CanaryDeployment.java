@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
+import io.jenkins.plugins.greyrelease.release.state.HoldState;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.RolloutSettings;
 import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
@@ -57,6 +58,10 @@ public final class CanaryDeployment {
         Map<String, String> annotations =
                 allowed(stable.getMetadata().getAnnotations(), stable.getSpec().getSelector());
         annotations.put(SYNC_OPTIONS, "Prune=false");
+        if (HoldState.of(stable) != HoldState.NONE) {
+            // If Argo CD tracks objects by a label of the selector, it would otherwise report the app as OutOfSync.
+            annotations.put("argocd.argoproj.io/compare-options", "IgnoreExtraneous");
+        }
         // Annotate the canary with the list of fields that the release applies. The deployment controller copies the
         // annotation to the ReplicaSet, where it remains after the canary is deleted.
         LastApplied.note(settings.applied(), stable, Deployments.asRevisions(owned))

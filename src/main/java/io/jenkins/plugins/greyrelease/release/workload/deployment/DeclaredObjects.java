@@ -31,7 +31,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Compares each object of a set of manifests with one cluster, using only reads and dry runs. */
@@ -161,17 +160,8 @@ record DeclaredObjects(Cluster cluster, ReleaseSpec spec, ManifestSet manifests,
         Map<String, PodTemplateSpec> updated = new TreeMap<>();
         compared.forEach(
                 each -> each.template().ifPresent(template -> updated.put(Workloads.named(each.file()), template)));
-        Set<String> declared =
-                manifests.objects().stream().map(Workloads::named).collect(Collectors.toSet());
-        return workloads(cluster, spec.namespace()).thenApply(all -> {
-            Map<Boolean, Map<String, PodTemplateSpec>> templates = all.stream()
-                    .filter(each -> !Workloads.isCanary(each))
-                    .collect(Collectors.partitioningBy(
-                            each -> declared.contains(Workloads.named(each)),
-                            Collectors.toMap(Workloads::named, WorkloadFields::template)));
-            return new ObjectRules(
-                    spec, new TreeMap<>(templates.get(true)), updated, new TreeMap<>(templates.get(false)));
-        });
+        return workloads(cluster, spec.namespace())
+                .thenApply(all -> ObjectRules.of(spec, manifests.objects(), updated, all));
     }
 
     /** Lists the Deployments, StatefulSets and DaemonSets of a namespace. */

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
+import io.jenkins.plugins.greyrelease.deploy.Deployer;
 import io.jenkins.plugins.greyrelease.hpa.Autoscalers;
 import io.jenkins.plugins.greyrelease.kube.Cluster;
 import io.jenkins.plugins.greyrelease.kube.Kind;
@@ -25,6 +26,7 @@ import io.jenkins.plugins.greyrelease.release.traffic.Track;
 import io.jenkins.plugins.greyrelease.release.traffic.TrafficBackends;
 import io.jenkins.plugins.greyrelease.release.workload.PreflightResult;
 import io.jenkins.plugins.greyrelease.release.workload.RolloutContext;
+import io.jenkins.plugins.greyrelease.release.workload.WorkloadHold;
 import io.jenkins.plugins.greyrelease.release.workload.WorkloadStrategy;
 import java.util.Comparator;
 import java.util.List;
@@ -89,8 +91,13 @@ public final class DeploymentStrategy implements WorkloadStrategy {
 
     @Override
     public CompletableFuture<PreflightResult> preflight(
-            FleetMember member, ReleaseSpec spec, String release, ImageSources images, TrafficBackends traffic) {
-        return new Preflight(member, spec, release, images, traffic).check();
+            FleetMember member,
+            ReleaseSpec spec,
+            String release,
+            ImageSources images,
+            TrafficBackends traffic,
+            Deployer deployer) {
+        return new Preflight(member, spec, release, images, traffic, deployer).check();
     }
 
     @Override
@@ -115,7 +122,15 @@ public final class DeploymentStrategy implements WorkloadStrategy {
         if (RollbackCapacity.revertReplaces(view)) {
             view = DeploymentView.of(snapshot, goal, settings.withoutSurge());
         }
-        return InstallDecision.applies(view) ? new InstallDecision(view) : new DeploymentDecision(view);
+        if (InstallDecision.applies(view)) {
+            return new InstallDecision(view);
+        }
+        return view.isHeld() ? new HeldDecision(view) : new DeploymentDecision(view);
+    }
+
+    @Override
+    public Optional<WorkloadHold> hold() {
+        return Optional.of(DeploymentHold.INSTANCE);
     }
 
     @Override

@@ -10,6 +10,8 @@ import io.jenkins.plugins.greyrelease.release.action.RolloutAction;
 import io.jenkins.plugins.greyrelease.release.action.RolloutGoal;
 import io.jenkins.plugins.greyrelease.release.snapshot.AppSnapshot;
 import io.jenkins.plugins.greyrelease.release.snapshot.RolloutView;
+import io.jenkins.plugins.greyrelease.release.state.FinishStep;
+import io.jenkins.plugins.greyrelease.release.state.HoldState;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.RolloutSettings;
 import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
@@ -113,11 +115,27 @@ public record DeploymentView(
 
     @Override
     public RequestedPods requested() {
-        return new RequestedPods(stableSpec(), canarySpec());
+        return new RequestedPods(scalesOldReplicaSet() ? oldPods.spec() : stableSpec(), canarySpec());
+    }
+
+    /** See {@link HeldDecision}. */
+    boolean isHeld() {
+        return holdsLock() && HoldState.of(stable) != HoldState.NONE;
+    }
+
+    /** See {@link HeldHandOver}. */
+    private boolean scalesOldReplicaSet() {
+        return step() == FinishStep.HANDOVER && isHeld();
     }
 
     @Override
     public RequestedPods requestedAfter(RolloutAction action) {
+        if (scalesOldReplicaSet()) {
+            int added = action instanceof RolloutAction.Update<?> scale && scale.object() instanceof ReplicaSet set
+                    ? Workloads.replicas(set) - Workloads.replicas(scale.observed())
+                    : 0;
+            return new RequestedPods(oldPods.spec() + added, canarySpec());
+        }
         if (!(action instanceof RolloutAction.Update<?> update && update.object() instanceof Deployment written)) {
             return requested();
         }
@@ -159,7 +177,8 @@ public record DeploymentView(
 
     /** How many pods are allowed in addition to the desired count. */
     int maxSurge() {
-        return settings.surgeLimits().surge(desired());
+        // A held Deployment keeps its last old pod. The rollback step has no parameter that would allow the extra pod.
+        return Math.max(isHeld() ? 1 : 0, settings.surgeLimits().surge(desired()));
     }
 
     /** How many of the desired pods are allowed to be unavailable. */

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Decides the actions in the first half of the hand-over. The hand-over moves the canary's ReplicaSet and its pods to
@@ -52,8 +53,9 @@ final class HandOverDecision {
                 .or(() -> disturbed(view))
                 .or(() -> prepare(view, canary))
                 .or(() -> ready(view, canary))
-                .or(() -> park(view))
-                .or(() -> writeSpec(view))
+                .or(() -> park(view, set -> true))
+                .or(() -> writeReplicas(view))
+                .or(() -> writeTemplate(view))
                 .orElseGet(() -> deleteCanary(view, canary));
     }
 
@@ -193,7 +195,7 @@ final class HandOverDecision {
     }
 
     /** Pauses the canary and scales it to the current desired count. */
-    private static Optional<RolloutAction> prepare(DeploymentView view, Deployment canary) {
+    static Optional<RolloutAction> prepare(DeploymentView view, Deployment canary) {
         if (canaryReplicaSet(view).isEmpty()) {
             // The canary's ReplicaSet was deleted. Unpause the canary, because a paused Deployment does not recreate
             // its ReplicaSet.
@@ -226,7 +228,7 @@ final class HandOverDecision {
      * Waits until the deployment controller has observed that both Deployments are paused, and until the canary has the
      * desired number of pods.
      */
-    private static Optional<RolloutAction> ready(DeploymentView view, Deployment canary) {
+    static Optional<RolloutAction> ready(DeploymentView view, Deployment canary) {
         if (!Deployments.observed(view.stable()) || !Deployments.observed(canary)) {
             return Optional.of(new Wait("the Deployment controller to observe the latest changes", Duration.ZERO));
         }
@@ -264,11 +266,12 @@ final class HandOverDecision {
     }
 
     /**
-     * Temporarily detaches ("parks") all ReplicaSets of the stable Deployment. Also gives the canary's ReplicaSet the
+     * Temporarily detaches ("parks") the selected ReplicaSets of the stable Deployment. Also gives the canary's ReplicaSet the
      * highest revision number.
      */
-    private static Optional<RolloutAction> park(DeploymentView view) {
+    static Optional<RolloutAction> park(DeploymentView view, Predicate<ReplicaSet> selected) {
         List<ReplicaSet> owned = view.oldPods().sets().stream()
+                .filter(selected)
                 .filter(rs -> Workloads.owns(view.stable(), rs))
                 .toList();
         List<ReplicaSet> parked =
@@ -306,16 +309,20 @@ final class HandOverDecision {
     }
 
     /**
-     * Writes the replica count to the stable Deployment, and then the template. The deployment controller must observe
+     * Writes the replica count to the stable Deployment, before the template. The deployment controller must observe
      * each write before the next write is sent.
      */
-    private static Optional<RolloutAction> writeSpec(DeploymentView view) {
+    static Optional<RolloutAction> writeReplicas(DeploymentView view) {
         if (view.stableSpec() != view.desired()) {
             return Optional.of(DeploymentEdit.of(view.stable())
                     .replicas(view.desired())
                     .writeLive("setting the paused Deployment "
                             + view.settings().app() + " to " + CountText.of(view.desired(), "replica")));
         }
+        return Optional.empty();
+    }
+
+    private static Optional<RolloutAction> writeTemplate(DeploymentView view) {
         if (!view.hasNewTemplate()) {
             return Optional.of(DeploymentEdit.of(view.stable())
                     .template(
@@ -337,7 +344,7 @@ final class HandOverDecision {
      * Deletes the canary and orphans its ReplicaSet. Background propagation would delete the ReplicaSet and all its
      * pods.
      */
-    private static RolloutAction deleteCanary(DeploymentView view, Deployment canary) {
+    static RolloutAction deleteCanary(DeploymentView view, Deployment canary) {
         DeleteOptions options = DeleteOptions.of(
                         Propagation.ORPHAN, canary.getMetadata().getUid())
                 .at(canary.getMetadata().getResourceVersion());

@@ -15,10 +15,10 @@ import io.jenkins.plugins.greyrelease.release.preflight.ObjectRules;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
+import io.jenkins.plugins.greyrelease.release.template.NewTemplate;
 import io.jenkins.plugins.greyrelease.release.workload.PreflightResult;
 import io.jenkins.plugins.greyrelease.release.workload.deployment.DeclaredObjects.Declared;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
-import io.jenkins.plugins.greyrelease.runtime.Hashes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +27,9 @@ import java.util.stream.Stream;
 
 /** Checks whether a set of manifests can be released in one cluster, and computes the release's {@link Journal}. */
 record ManifestsPreflight(Preflight app, MemberPreflight members, Change.Apply apply) {
+
+    static final String NO_NEW_REVISION = "an admission policy removes the annotation " + ReleaseLabels.MANIFESTS
+            + " from the pod template, so the release cannot create a new revision. Allow that annotation";
 
     /**
      * Returns a template that differs from the running one. If only other objects change, the app's pods are still
@@ -38,13 +41,7 @@ record ManifestsPreflight(Preflight app, MemberPreflight members, Change.Apply a
                 || !TemplateHash.same(wanted, stable.getSpec().getTemplate())) {
             return wanted;
         }
-        String value =
-                Hashes.sha256(TemplateHash.of(wanted) + set.manifests().hash()).substring(0, 16);
-        return wanted.edit()
-                .editOrNewMetadata()
-                .addToAnnotations(ReleaseLabels.MANIFESTS, value)
-                .endMetadata()
-                .build();
+        return NewTemplate.marked(wanted, set.manifests().hash());
     }
 
     CompletableFuture<PreflightResult> evaluate(PreflightObjects objects) {
@@ -94,9 +91,7 @@ record ManifestsPreflight(Preflight app, MemberPreflight members, Change.Apply a
                         .ifPresent(reason -> problems.add(planned.change().named() + " " + reason));
             } else if (each.changes()) {
                 rules.problems(planned, apply.acceptsSharedConfig()).forEach(problems::add);
-                rules.sharedConfig(planned.change())
-                        .ifPresent(reason -> warnings.add(planned.change().named() + " " + reason
-                                + ". The change reaches those pods before the first batch"));
+                rules.sharedConfigWarning(planned.change()).ifPresent(warnings::add);
             }
         }
         rules.routesWithoutPods(all.stream()
@@ -194,8 +189,7 @@ record ManifestsPreflight(Preflight app, MemberPreflight members, Change.Apply a
                     "the changed objects are too large to save for a rollback, because a Secret can hold only 1 MiB. Release fewer changes at once");
         }
         if (own instanceof PreflightResult.Done) {
-            problems.add("an admission policy removes the annotation " + ReleaseLabels.MANIFESTS
-                    + " from the pod template, so the release cannot create a new revision. Allow that annotation");
+            problems.add(NO_NEW_REVISION);
         }
         return problems.isEmpty() && own instanceof PreflightResult.Ready ready
                 ? ready.with(

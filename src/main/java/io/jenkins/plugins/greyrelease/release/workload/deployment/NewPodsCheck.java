@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Checks that the new pods can start and serve: their images, the objects that they need, and their ports. */
 record NewPodsCheck(Cluster cluster, ReleaseSpec spec, ImageSources images) {
@@ -32,7 +33,10 @@ record NewPodsCheck(Cluster cluster, ReleaseSpec spec, ImageSources images) {
                 new Findings(ServicePortCheck.problems(objects.services(), inFile, running, wanted), List.of());
         return registries
                 .thenCombine(
-                        new PodNeedsCheck(cluster, spec, inFile, objects.applied()).of(running, wanted), Findings::and)
+                        new PodNeedsCheck(cluster, spec, inFile, objects.applied())
+                                .of(running, wanted)
+                                .thenApply(this::allowingHooks),
+                        Findings::and)
                 .thenApply(found -> found.and(ports));
     }
 
@@ -43,7 +47,9 @@ record NewPodsCheck(Cluster cluster, ReleaseSpec spec, ImageSources images) {
         return images.lacks(wanted)
                 .thenApply(problems -> new Findings(problems, List.of()))
                 .thenCombine(
-                        new PodNeedsCheck(cluster, spec, List.of(), objects.applied()).of(nothing, wanted),
+                        new PodNeedsCheck(cluster, spec, List.of(), objects.applied())
+                                .of(nothing, wanted)
+                                .thenApply(this::allowingHooks),
                         Findings::and);
     }
 
@@ -52,5 +58,18 @@ record NewPodsCheck(Cluster cluster, ReleaseSpec spec, ImageSources images) {
         return objects.owned().stream()
                 .flatMap(each -> PodImages.of(each.getSpec().getTemplate()).stream())
                 .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** A Helm hook or a script can create a missing object, so its absence causes only a warning. */
+    private Findings allowingHooks(Findings needs) {
+        return spec.change() instanceof ReleaseSpec.Change.Delegated
+                ? new Findings(
+                        List.of(),
+                        Stream.concat(
+                                        needs.problems().stream()
+                                                .map(problem -> "unless a hook creates the object: " + problem),
+                                        needs.warnings().stream())
+                                .toList())
+                : needs;
     }
 }

@@ -2,6 +2,9 @@ package io.jenkins.plugins.greyrelease.release.workload.deployment;
 
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.jenkins.plugins.greyrelease.deploy.DeployException;
+import io.jenkins.plugins.greyrelease.deploy.Deployer;
+import io.jenkins.plugins.greyrelease.deploy.HelmChart;
 import io.jenkins.plugins.greyrelease.hpa.Autoscalers;
 import io.jenkins.plugins.greyrelease.kube.Cluster;
 import io.jenkins.plugins.greyrelease.kube.Kind;
@@ -49,6 +52,7 @@ public final class Preflight {
     private final PreflightReader reader;
     private final String release;
     private final TrafficBackends traffic;
+    private final Deployer deployer;
     private final Optional<String> imageSourceError;
 
     /**
@@ -62,7 +66,8 @@ public final class Preflight {
             ReleaseSpec requested,
             String release,
             ImageSources imageSources,
-            TrafficBackends traffic) {
+            TrafficBackends traffic,
+            Deployer deployer) {
         this.member = member;
         this.cluster = member.cluster();
         this.imageSources = imageSources;
@@ -70,6 +75,7 @@ public final class Preflight {
         this.reader = new PreflightReader(cluster, spec.namespace());
         this.release = release;
         this.traffic = traffic;
+        this.deployer = deployer;
         this.imageSourceError = imageSources.unknown(member.spec(), requested);
     }
 
@@ -77,6 +83,9 @@ public final class Preflight {
     public CompletableFuture<PreflightResult> check() {
         if (spec.change() instanceof ReleaseSpec.Change.Apply apply) {
             return check(new ManifestsPreflight(this, new MemberPreflight(this), apply)::evaluate);
+        }
+        if (spec.change() instanceof ReleaseSpec.Change.Delegated delegated) {
+            return check(objects -> new HeldPreflight(this, objects).evaluate(delegated));
         }
         return check(objects -> evaluate(objects)
                 .thenCompose(result -> spec.isRollback() && result instanceof PreflightResult.Ready ready
@@ -88,13 +97,17 @@ public final class Preflight {
         return spec;
     }
 
+    Deployer deployer() {
+        return deployer;
+    }
+
     FleetMember member() {
         return member;
     }
 
     /** Returns the checks for another Deployment that is released together with the app. */
     Preflight of(ReleaseSpec follower) {
-        return new Preflight(member, follower, release, imageSources, traffic);
+        return new Preflight(member, follower, release, imageSources, traffic, deployer);
     }
 
     /** @param evaluation runs the checks if the app exists, is not locked, and may be released by this account */
@@ -119,16 +132,20 @@ public final class Preflight {
                                 ? new PreflightResult.NoResponse(cluster.name(), kube)
                                 : refused(Optional.empty(), List.of(kube.words()));
                     }
+                    if (cause instanceof DeployException) {
+                        return refused(Optional.empty(), List.of("cannot render the chart: " + cause.getMessage()));
+                    }
                     throw new CompletionException(cause);
                 });
     }
 
     private CompletableFuture<PreflightResult> absent(
             Function<PreflightObjects, CompletableFuture<PreflightResult>> evaluation) {
-        if (spec.change() instanceof ReleaseSpec.Change.Apply apply && apply.installs()) {
+        if (spec.change().installs()) {
             // The manifest stands in for the Deployment that the release will create.
-            Deployment declared =
-                    (Deployment) apply.manifests().deployment(spec.app()).orElseThrow();
+            Deployment declared = spec.change() instanceof ReleaseSpec.Change.Apply apply
+                    ? (Deployment) apply.manifests().deployment(spec.app()).orElseThrow()
+                    : HelmPreflight.notRendered(spec);
             return present(
                     declared.edit()
                             .editMetadata()
@@ -156,6 +173,8 @@ public final class Preflight {
                             List.of("Deployment " + spec.app() + " does not exist in namespace " + spec.namespace()
                                     + ". Check 'app' and 'namespace', or exclude this cluster"
                                     + (spec.change() instanceof ReleaseSpec.Change.Apply
+                                                    || spec.change() instanceof ReleaseSpec.Change.Delegated delegated
+                                                            && delegated.tool() instanceof HelmChart
                                             ? ". To install the app, set 'install'"
                                             : "")));
                 });
@@ -167,8 +186,7 @@ public final class Preflight {
         if (labels != null && labels.containsKey(ReleaseLabels.RELEASE)) {
             return CompletableFuture.completedFuture(new PreflightResult.InProgress(cluster.name(), stable));
         }
-        if (Workloads.isBeingInstalled(stable)
-                && !(spec.change() instanceof ReleaseSpec.Change.Apply apply && apply.installs())) {
+        if (Workloads.isBeingInstalled(stable) && !spec.change().installs()) {
             return CompletableFuture.completedFuture(
                     refused(
                             Optional.of(stable),

@@ -8,6 +8,7 @@ import io.jenkins.plugins.greyrelease.kube.LimitDefaults;
 import io.jenkins.plugins.greyrelease.kube.Selector;
 import io.jenkins.plugins.greyrelease.plan.Problems;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
+import io.jenkins.plugins.greyrelease.release.objects.AppliedBy;
 import io.jenkins.plugins.greyrelease.release.preflight.ManagingTool;
 import io.jenkins.plugins.greyrelease.release.preflight.QuotaCheck;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
@@ -36,7 +37,7 @@ final class PreflightRules {
             String canaryName,
             Problems problems) {
         workload(objects, problems);
-        if (!spec.gitopsHandled()) {
+        if (!spec.gitopsHandled() && !involvesOwner(spec, objects.stable())) {
             owner(objects.stable(), problems);
         }
         if (canaryName.length() > NamePatterns.MAX_LABEL_LENGTH) {
@@ -63,7 +64,11 @@ final class PreflightRules {
     static void limits(
             PreflightObjects objects, ReleaseSpec spec, PodTemplateSpec template, Limits limits, Problems problems) {
         SurgeLimits surgeLimits = limits.surgeLimits();
-        if (surgeLimits.bothZero(limits.desired())) {
+        if (spec.change() instanceof ReleaseSpec.Change.Delegated && surgeLimits.surge(1) == 0) {
+            problems.add(
+                    named(objects.stable())
+                            + " has maxSurge 0, but a paused Deployment keeps its last old pod until all new pods are ready. Set 'maxSurge' to 1");
+        } else if (surgeLimits.bothZero(limits.desired())) {
             problems.add("no pod can be replaced, because maxSurge (" + surgeLimits.maxSurge()
                     + (spec.limits().maxSurge().isPresent() ? ", as requested" : ", from the Deployment")
                     + ") and maxUnavailable (" + surgeLimits.maxUnavailable()
@@ -187,13 +192,29 @@ final class PreflightRules {
         return Optional.empty();
     }
 
+    /** Whether the release changes the Deployment through the tool that manages it, or undoes such a release. */
+    private static boolean involvesOwner(ReleaseSpec spec, Deployment stable) {
+        boolean reconciles =
+                ManagingTool.of(stable).filter(ManagingTool::reconciles).isPresent();
+        return reconciles
+                ? spec.commitsToGit()
+                : spec.change() instanceof ReleaseSpec.Change.Delegated
+                        || spec.isRollback() && AppliedBy.of(stable).isPresent();
+    }
+
     private static void owner(Deployment stable, Problems problems) {
         var labels = Optional.ofNullable(stable.getMetadata().getLabels()).orElse(Map.of());
         String tracker = "Helm".equals(labels.get("app.kubernetes.io/managed-by")) ? "Helm" : null;
         Optional.ofNullable(tracker)
                 .or(() -> ManagingTool.of(stable).map(ManagingTool::title))
                 .ifPresent(owner -> problems.add(named(stable) + " is managed by " + owner
-                        + ", which would revert the release. Make the pipeline write the new version to the source that "
+                        + ", which would revert the release. Release the version that you want with "
+                        + (ManagingTool.of(stable)
+                                        .filter(ManagingTool::reconciles)
+                                        .isPresent()
+                                ? "the commands of 'gitops'"
+                                : "'helm'")
+                        + ". Alternatively, make the pipeline write the new version to the source that "
                         + owner
                         + " deploys from, and set 'gitops' to 'handled'"));
     }

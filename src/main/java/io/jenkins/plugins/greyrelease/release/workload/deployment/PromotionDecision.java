@@ -29,8 +29,10 @@ final class PromotionDecision {
         }
         Optional<RolloutAction> before = BatchDecision.towards(view, view.desired(), 0)
                 .or(() -> trim(view))
-                .or(() -> AutoscalerDecision.freeze(view, view.stableIsDesired()))
-                .or(() -> drain(view));
+                .or(() -> view.isHeld()
+                        ? Optional.empty()
+                        : AutoscalerDecision.freeze(view, view.stableIsDesired())
+                                .or(() -> drain(view)));
         if (before.isEmpty()) {
             return startHandOver(view);
         }
@@ -71,7 +73,7 @@ final class PromotionDecision {
         return current == 0 ? Optional.empty() : Optional.of(awaitLastPods(view));
     }
 
-    private static RolloutAction awaitLastPods(DeploymentView view) {
+    static RolloutAction awaitLastPods(DeploymentView view) {
         return CanaryHealth.late(
                         view,
                         "the scale-down of stable Deployment " + view.settings().app())
@@ -97,6 +99,18 @@ final class PromotionDecision {
                     .paused(true)
                     .writeLive("pausing canary Deployment " + view.settings().canaryName()
                             + " before the hand-over of its pods to the stable Deployment");
+        }
+        if (view.isHeld()) {
+            return view.edit()
+                    .label(ReleaseLabels.PHASE, ReleasePhase.PROMOTE.label())
+                    .label(ReleaseLabels.STEP, FinishStep.HANDOVER.label())
+                    .label(ReleaseLabels.DESIRED, view.desired())
+                    .label(ReleaseLabels.WROTE, view.stableSpec())
+                    .label(ReleaseLabels.SETTLED, view.newPods().active())
+                    .label(ReleaseLabels.RESTARTS, view.newPods().restarts())
+                    .eventKind(ReleaseEvent.Kind.HANDOVER)
+                    .writeLive("starting the hand-over of the canary's pods to Deployment "
+                            + view.settings().app());
         }
         if (!view.oldPods().gone()) {
             return awaitLastPods(view);

@@ -79,16 +79,30 @@ public final class ReplicaSetWrites {
     }
 
     public static RolloutAction.Write unpark(ReplicaSet set) {
+        return update(set, unparked(set), "restoring replicaset/" + name(set) + " to the revision history");
+    }
+
+    /** Unparks a ReplicaSet while the canary exists. The same write sets the owner, so that the canary cannot adopt it. */
+    static RolloutAction.Write reattach(ReplicaSet set, Deployment owner) {
+        ReplicaSet running = ownedBy(unparked(set), owner)
+                .edit()
+                .editSpec()
+                .withReplicas(Workloads.replicas(owner))
+                .endSpec()
+                .build();
+        return update(set, running, "returning replicaset/" + name(set) + " to " + Workloads.named(owner));
+    }
+
+    private static ReplicaSet unparked(ReplicaSet set) {
         Map<String, String> labels =
                 new TreeMap<>(Optional.ofNullable(set.getMetadata().getLabels()).orElse(Map.of()));
         labels.putAll(read(Workloads.annotation(set, ReleaseLabels.PARKED).orElse("{}"), set));
-        ReplicaSet restored = new ReplicaSetBuilder(set)
+        return new ReplicaSetBuilder(set)
                 .editMetadata()
                 .withLabels(labels)
                 .removeFromAnnotations(ReleaseLabels.PARKED)
                 .endMetadata()
                 .build();
-        return update(set, restored, "restoring replicaset/" + name(set) + " to the revision history");
     }
 
     /**
@@ -96,6 +110,11 @@ public final class ReplicaSetWrites {
      * collector does not orphan the ReplicaSet.
      */
     public static RolloutAction.Write transfer(ReplicaSet set, Deployment owner) {
+        return update(
+                set, ownedBy(set, owner), "transferring replicaset/" + name(set) + " to " + Workloads.named(owner));
+    }
+
+    private static ReplicaSet ownedBy(ReplicaSet set, Deployment owner) {
         OwnerReference reference = new OwnerReferenceBuilder()
                 .withApiVersion("apps/v1")
                 .withKind("Deployment")
@@ -103,12 +122,11 @@ public final class ReplicaSetWrites {
                 .withUid(owner.getMetadata().getUid())
                 .withController(true)
                 .build();
-        ReplicaSet given = new ReplicaSetBuilder(set)
+        return new ReplicaSetBuilder(set)
                 .editMetadata()
                 .withOwnerReferences(reference)
                 .endMetadata()
                 .build();
-        return update(set, given, "transferring replicaset/" + name(set) + " to deployment/" + reference.getName());
     }
 
     public static RolloutAction.Write scale(ReplicaSet set, int replicas, String reason) {

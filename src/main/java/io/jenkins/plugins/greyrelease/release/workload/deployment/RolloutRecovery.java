@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 import io.jenkins.plugins.greyrelease.hpa.Autoscalers;
 import io.jenkins.plugins.greyrelease.kube.Cluster;
 import io.jenkins.plugins.greyrelease.kube.Kind;
+import io.jenkins.plugins.greyrelease.kube.KubeException;
 import io.jenkins.plugins.greyrelease.kube.WriteOptions;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
 import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
@@ -13,8 +14,11 @@ import io.jenkins.plugins.greyrelease.plan.Problems;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.decide.RolloutProgress;
 import io.jenkins.plugins.greyrelease.release.decide.RolloutProgress.Stage;
+import io.jenkins.plugins.greyrelease.release.lockstep.ObjectsStage;
 import io.jenkins.plugins.greyrelease.release.objects.AppliedBy;
+import io.jenkins.plugins.greyrelease.release.objects.Journal;
 import io.jenkins.plugins.greyrelease.release.state.CheckProgress;
+import io.jenkins.plugins.greyrelease.release.state.HoldState;
 import io.jenkins.plugins.greyrelease.release.state.PauseReason;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.ReleasePhase;
@@ -28,6 +32,7 @@ import io.jenkins.plugins.greyrelease.release.template.UnappliedFields;
 import io.jenkins.plugins.greyrelease.release.version.RevisionHistory;
 import io.jenkins.plugins.greyrelease.release.workload.PreflightResult.Limits;
 import io.jenkins.plugins.greyrelease.release.workload.RolloutContext;
+import io.jenkins.plugins.greyrelease.runtime.Futures;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -58,7 +63,20 @@ final class RolloutRecovery {
                 .thenCombine(
                         reader.find(Kind.DEPLOYMENT, canaryName),
                         (objects, canary) -> templates(objects, canary, stable))
-                .thenCompose(all -> all);
+                .thenCompose(all -> all)
+                .thenCompose(context -> HoldState.of(stable) == HoldState.NONE
+                        ? CompletableFuture.completedFuture(context)
+                        : withDelegation(context, Workloads.label(stable, ReleaseLabels.RELEASE)));
+    }
+
+    /** Adds the journal if another tool applies the release. Without the permission to read it, pods can still roll back. */
+    private CompletableFuture<RolloutContext> withDelegation(RolloutContext context, String release) {
+        return Futures.recover(
+                        Journal.find(cluster, spec.namespace(), Journal.secretName(spec.app(), release)),
+                        cause -> cause instanceof KubeException kube && !kube.passing(),
+                        Optional.<Journal>empty())
+                .thenApply(journal -> context.withJournal(
+                        journal.filter(each -> each.delegated().isPresent())));
     }
 
     /**
@@ -66,19 +84,26 @@ final class RolloutRecovery {
      * this cluster, or the cluster already had the new version.
      */
     public CompletableFuture<RolloutContext> ended(Deployment stable, boolean byThisRelease) {
-        return new PreflightReader(cluster, spec.namespace()).read(stable).thenApply(objects -> {
-            Autoscalers autoscalers = PreflightRules.autoscalers(objects);
-            Limits limits = DeploymentLimits.of(spec, stable, autoscalers);
-            Optional<PodTemplateSpec> before = wasJustInstalled(objects)
-                    ? Optional.of(stable.getSpec().getTemplate())
-                    : NewTemplate.of(
-                            new ReleaseSpec.Change.Earlier(Optional.empty()),
-                            stable,
-                            objects.revisions(),
-                            new Problems());
-            UnappliedFields notApplied = UnappliedFields.of(spec.change(), stable, limits.desired(), autoscalers);
-            return RolloutContext.finished(member, stable, before, limits, !byThisRelease, notApplied);
-        });
+        return new PreflightReader(cluster, spec.namespace())
+                .read(stable)
+                .thenApply(objects -> {
+                    Autoscalers autoscalers = PreflightRules.autoscalers(objects);
+                    Limits limits = DeploymentLimits.of(spec, stable, autoscalers);
+                    Optional<PodTemplateSpec> before = wasJustInstalled(objects)
+                            ? Optional.of(stable.getSpec().getTemplate())
+                            : NewTemplate.of(
+                                    new ReleaseSpec.Change.Earlier(Optional.empty()),
+                                    stable,
+                                    objects.revisions(),
+                                    new Problems());
+                    UnappliedFields notApplied =
+                            UnappliedFields.of(spec.change(), stable, limits.desired(), autoscalers);
+                    return RolloutContext.finished(member, stable, before, limits, !byThisRelease, notApplied);
+                })
+                .thenCompose(context -> AppliedBy.of(stable)
+                        .filter(mark -> byThisRelease && AppliedBy.hasFinished(mark.release(), stable))
+                        .map(mark -> withDelegation(context, mark.release()))
+                        .orElseGet(() -> CompletableFuture.completedFuture(context)));
     }
 
     /** Whether the Deployment runs the version that a release installed, so that no earlier version exists. */
@@ -105,6 +130,11 @@ final class RolloutRecovery {
         if (revert || target.isPresent()) {
             return CompletableFuture.completedFuture(
                     context(objects, canary, revert ? origin : target, revert ? target : origin));
+        }
+        if (HoldState.of(stable) != HoldState.NONE) {
+            // The journal has the new template. If it was deleted, a rollback works with any other than the old one.
+            return CompletableFuture.completedFuture(
+                    context(objects, canary, origin.map(old -> NewTemplate.marked(old, "")), origin));
         }
         // The app is locked but the canary does not exist yet, so the new template must come from the specification.
         return requestedTemplate(objects).thenApply(requested -> context(objects, canary, requested, origin));
@@ -167,8 +197,11 @@ final class RolloutRecovery {
         int reached = Workloads.number(stable, ReleaseLabels.REACHED, 0);
         boolean revert = ReleaseLabels.MODE_REVERT.equals(Workloads.label(stable, ReleaseLabels.MODE));
         ReleasePhase phase = phase(stable, canary);
+        Stage stage = stage(phase, revert, reached);
+        boolean isBeingHeld =
+                stage == Stage.FORWARD && spec.holdsAllClusters() && ObjectsStage.of(stable) == ObjectsStage.PENDING;
         RolloutProgress progress =
-                RolloutProgress.resumed(cluster.name(), stage(phase, revert, reached), desired, batch);
+                RolloutProgress.resumed(cluster.name(), isBeingHeld ? Stage.RESERVED : stage, desired, batch);
         List<ReplicaSet> sets = Stream.concat(Stream.of(stable), canary.stream())
                 .flatMap(owner -> PreflightObjects.owned(owner, objects.replicaSets()).stream())
                 .toList();

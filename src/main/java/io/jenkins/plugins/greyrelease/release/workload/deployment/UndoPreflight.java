@@ -5,12 +5,14 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.jenkins.plugins.greyrelease.kube.KubeException;
 import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
 import io.jenkins.plugins.greyrelease.release.objects.AppliedBy;
+import io.jenkins.plugins.greyrelease.release.objects.Delegation;
 import io.jenkins.plugins.greyrelease.release.objects.Follower;
 import io.jenkins.plugins.greyrelease.release.objects.Journal;
 import io.jenkins.plugins.greyrelease.release.objects.JournalUndo;
 import io.jenkins.plugins.greyrelease.release.objects.ObjectChange;
 import io.jenkins.plugins.greyrelease.release.objects.ObjectKinds;
 import io.jenkins.plugins.greyrelease.release.objects.ObjectPlanner;
+import io.jenkins.plugins.greyrelease.release.preflight.ManagingTool;
 import io.jenkins.plugins.greyrelease.release.state.KubeCalls;
 import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -53,7 +56,9 @@ record UndoPreflight(Preflight app, MemberPreflight members, PreflightObjects ob
                                 podsOnly(ready, "their state in that version is not known"));
                     }
                     if (newer.isEmpty()) {
-                        return CompletableFuture.completedFuture(ready);
+                        return CompletableFuture.completedFuture(ManagingTool.of(objects.stable())
+                                .map(tool -> podsOnly(ready, tool.title() + " has changed them outside a release"))
+                                .orElse(ready));
                     }
                     Journal oldest = newer.get(newer.size() - 1);
                     boolean isCut = newer.size() == history.size()
@@ -66,7 +71,7 @@ record UndoPreflight(Preflight app, MemberPreflight members, PreflightObjects ob
                     return members.missingPermissions(
                                     newer.stream().flatMap(JournalUndo::changes).toList())
                             .thenCompose(missing -> missing.isEmpty()
-                                    ? undo(ready.with(Optional.empty(), warnings), newer)
+                                    ? restore(ready.with(Optional.empty(), warnings), newer)
                                     : CompletableFuture.completedFuture(podsOnly(ready, String.join("; ", missing))));
                 })
                 .<PreflightResult>thenApply(result -> result)
@@ -84,6 +89,35 @@ record UndoPreflight(Preflight app, MemberPreflight members, PreflightObjects ob
                 Optional.empty(),
                 List.of("only the app's own pods are rolled back, but not the other objects of its manifests: "
                         + reason));
+    }
+
+    /** Lets Helm restore the objects if the oldest of the releases replaced exactly the target version. */
+    private CompletableFuture<PreflightResult.Ready> restore(PreflightResult.Ready ready, List<Journal> journals) {
+        Optional<Delegation> oldest =
+                journals.stream().flatMap(each -> each.delegated().stream()).reduce((newer, older) -> older);
+        Function<String, CompletableFuture<PreflightResult.Ready>> pods = reason -> undo(
+                ready.with(
+                        Optional.empty(),
+                        List.of(
+                                "only pods are rolled back, but not the other objects that the deploy tool has changed: "
+                                        + reason)),
+                journals);
+        if (oldest.isEmpty()) {
+            return undo(ready, journals);
+        }
+        if (oldest.get().helmPlan().isEmpty()) {
+            return pods.apply("to restore them too, release the old version with 'deploy'");
+        }
+        if (!TemplateHash.same(oldest.get().oldTemplate(), ready.template())) {
+            return pods.apply(
+                    "the Helm revision of that version is unknown. Find it with 'helm history', and run 'helm rollback' afterwards");
+        }
+        return new HelmPreflight(new HeldPreflight(app, objects))
+                .rollback(oldest.get(), ready.template())
+                .thenCompose(result -> result instanceof PreflightResult.Refused refused
+                        ? pods.apply(String.join("; ", refused.problems()) + ". Afterwards, run "
+                                + oldest.get().describe(true, app.spec().namespace()))
+                        : CompletableFuture.completedFuture((PreflightResult.Ready) result));
     }
 
     private CompletableFuture<PreflightResult.Ready> undo(PreflightResult.Ready ready, List<Journal> journals) {

@@ -15,6 +15,7 @@ import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.jenkins.plugins.greyrelease.Scenario;
+import io.jenkins.plugins.greyrelease.deploy.Deployer;
 import io.jenkins.plugins.greyrelease.extension.Extensions;
 import io.jenkins.plugins.greyrelease.image.Registries;
 import io.jenkins.plugins.greyrelease.kube.Kind;
@@ -393,7 +394,8 @@ class PreflightTest {
                         spec,
                         "x7f2k",
                         new ImageSources(Registries.NONE, time),
-                        new TrafficBackends(Extensions.INCLUDED))
+                        new TrafficBackends(Extensions.INCLUDED),
+                        Deployer.NONE)
                 .check();
         time.runUntil(future::isDone, time.elapsed().plus(Duration.ofMinutes(1)));
         return future.join();

@@ -1,0 +1,283 @@
+package io.jenkins.plugins.greyrelease.release.workload.deployment;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
+import io.jenkins.plugins.greyrelease.deploy.DeployTool;
+import io.jenkins.plugins.greyrelease.deploy.HelmChart;
+import io.jenkins.plugins.greyrelease.deploy.HelmHistory;
+import io.jenkins.plugins.greyrelease.deploy.HelmRevision;
+import io.jenkins.plugins.greyrelease.kube.Cluster;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
+import io.jenkins.plugins.greyrelease.release.PodImages;
+import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
+import io.jenkins.plugins.greyrelease.release.objects.Delegation;
+import io.jenkins.plugins.greyrelease.release.objects.HelmPlan;
+import io.jenkins.plugins.greyrelease.release.objects.Journal;
+import io.jenkins.plugins.greyrelease.release.objects.KeptObject;
+import io.jenkins.plugins.greyrelease.release.objects.ObjectChange;
+import io.jenkins.plugins.greyrelease.release.objects.ObjectPlanner;
+import io.jenkins.plugins.greyrelease.release.preflight.ChartChanges;
+import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
+import io.jenkins.plugins.greyrelease.release.state.Workloads;
+import io.jenkins.plugins.greyrelease.release.template.NewTemplate;
+import io.jenkins.plugins.greyrelease.release.workload.PreflightResult;
+import io.jenkins.plugins.greyrelease.runtime.Json;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Checks whether Helm can upgrade, install or roll back a release in one cluster, and computes the {@link Journal}. */
+record HelmPreflight(HeldPreflight held) {
+
+    /** Returns an empty Deployment that stands for an app whose chart has not been installed or rendered yet. */
+    static Deployment notRendered(ReleaseSpec spec) {
+        return new DeploymentBuilder()
+                .withNewMetadata()
+                .withName(spec.app())
+                .withNamespace(spec.namespace())
+                .endMetadata()
+                .withNewSpec()
+                .withNewSelector()
+                .endSelector()
+                .withNewTemplate()
+                .withNewSpec()
+                .endSpec()
+                .endTemplate()
+                .endSpec()
+                .build();
+    }
+
+    private ReleaseSpec spec() {
+        return held.app().spec();
+    }
+
+    private Cluster cluster() {
+        return held.app().member().cluster();
+    }
+
+    private Deployment stable() {
+        return held.objects().stable();
+    }
+
+    CompletableFuture<PreflightResult> upgrade(ReleaseSpec.Change.Delegated change) {
+        HelmChart chart = change.chartIn(cluster().name());
+        return HelmHistory.read(cluster(), spec().namespace(), chart.release()).thenCompose(history -> historyProblem(
+                        history, chart.release())
+                .map(problem -> refused(List.of(problem)))
+                .orElseGet(() -> history.render(held.app().deployer(), cluster().name(), spec().namespace(), chart)
+                        .thenCompose(rendered -> compare(history, rendered)
+                                .thenCompose(compared -> upgrade(change, history, rendered, compared)))));
+    }
+
+    private Optional<String> historyProblem(HelmHistory history, String release) {
+        Optional<HelmHistory.Entry> pending = history.latest().filter(HelmHistory.Entry::isPending);
+        if (pending.isPresent()) {
+            return Optional.of("Helm release " + release + " is at " + pending.get()
+                    + ". Wait for that operation to end. If it was interrupted, run 'helm rollback'");
+        }
+        boolean exists = held.deployment(spec().app()).isPresent();
+        if (exists ? !KeptObject.belongsTo(release, stable()) : history.latest().isPresent()) {
+            return Optional.of(
+                    "Helm release " + release + " has no running Deployment named " + spec().app()
+                            + ". Set 'app' to the release's main Deployment, and the key \"release\" of 'helm' to the name that 'helm list' shows");
+        }
+        return history.deployed().isEmpty() && !Workloads.isBeingInstalled(stable())
+                ? Optional.of("Helm release " + release + " has no deployed revision in the Secrets of namespace "
+                        + spec().namespace()
+                        + ". Repair it with a plain 'helm upgrade', and use Helm's default storage driver")
+                : Optional.empty();
+    }
+
+    private CompletableFuture<ChartComparison> compare(HelmHistory history, HelmRevision wanted) {
+        List<HasMetadata> deployed =
+                history.deployed().map(entry -> entry.content().objects()).orElse(List.of());
+        return ChartComparison.of(cluster(), spec(), new ChartChanges(spec().namespace(), deployed, wanted.objects()));
+    }
+
+    private CompletableFuture<PreflightResult> upgrade(
+            ReleaseSpec.Change.Delegated change, HelmHistory history, HelmRevision rendered, ChartComparison compared) {
+        if (!change.isRenderedBy(rendered) || compared.deployment(spec().app()).isEmpty()) {
+            return refused(
+                    List.of(
+                            "the chart or its values have changed since the step started. Restore them, or start a new release"));
+        }
+        boolean installs = Workloads.isBeingInstalled(stable());
+        if (!installs
+                && !Workloads.paused(stable())
+                && compared.isUnchanged()
+                && history.latest()
+                        .filter(entry -> entry.isDeployed() && entry.content().hasInputsOf(rendered))
+                        .isPresent()) {
+            return CompletableFuture.completedFuture(held.done());
+        }
+        ObjectPlanner.Planned own = compared.deployment(spec().app()).orElseThrow();
+        PodTemplateSpec predicted = WorkloadFields.template(own.predicted());
+        List<String> problems = new ArrayList<>(compared.problems());
+        problems.addAll(installs ? List.of() : compared.harms(change.acceptsSharedConfig()));
+        change.images().stream()
+                .filter(image -> !PodImages.includes(predicted, image))
+                .forEach(
+                        image -> problems.add(
+                                "the chart gives " + Workloads.named(stable()) + " "
+                                        + String.join(", ", PodImages.of(predicted)) + " instead of " + image
+                                        + ". Pass the image to the chart, for example with set: ['image.repository': '{repository}', 'image.tag': '{tag}']"));
+        if (!problems.isEmpty()) {
+            return refused(problems);
+        }
+        HelmChart chart = change.chartIn(cluster().name());
+        HelmPlan plan = plan(chart.release(), chart.kubeContext(), 0, history, rendered, compared);
+        PodTemplateSpec running = stable().getSpec().getTemplate();
+        Function<PodTemplateSpec, Delegation> delegation = template -> new Delegation(
+                DeployTool.Type.HELM,
+                chart.timeout().toSeconds(),
+                change.fingerprint(),
+                change.request(),
+                "",
+                installs ? template : running,
+                template,
+                false,
+                !compared.sharedConfig().isEmpty(),
+                plan);
+        return installs
+                ? install(own, compared, delegation.apply(predicted))
+                : check(
+                        TemplateHash.same(predicted, running)
+                                ? NewTemplate.marked(running, change.fingerprint())
+                                : predicted,
+                        compared,
+                        delegation);
+    }
+
+    private CompletableFuture<PreflightResult> check(
+            PodTemplateSpec template, ChartComparison compared, Function<PodTemplateSpec, Delegation> delegation) {
+
+        return held.check(template, compared.followers(spec().app()), compared.applied(), delegation)
+                .thenApply(result -> result instanceof PreflightResult.Ready ready
+                        ? ready.with(ready.journal(), compared.sharedConfig())
+                        : result);
+    }
+
+    /** The release needs a Deployment for its lock, so it creates one without pods. Helm adopts it by its metadata. */
+    private CompletableFuture<PreflightResult> install(
+            ObjectPlanner.Planned own, ChartComparison compared, Delegation delegation) {
+        ObjectNode content = own.change().after().deepCopy();
+        content.withObject("/metadata/labels").put("app.kubernetes.io/managed-by", "Helm");
+        content.withObject("/metadata/annotations")
+                .put(
+                        "meta.helm.sh/release-name",
+                        delegation.helmPlan().orElseThrow().release())
+                .put("meta.helm.sh/release-namespace", spec().namespace());
+        ObjectChange workload = own.live()
+                .map(ObjectChange::none)
+                .orElseGet(() -> new ObjectChange(Json.createObjectNode(), content, content));
+        Journal journal = new Journal(Journal.NO_REVISION, workload, List.of(), List.of(), delegation);
+        Deployment wanted = ((Deployment) own.predicted())
+                .edit()
+                .editSpec()
+                .withReplicas(Math.max(1, Workloads.replicas(own.predicted())))
+                .endSpec()
+                .build();
+        return held.app()
+                .evaluateInstall(held.objects().after(compared.applied(), delegation.newTemplate()), wanted)
+                .thenApply(result -> result instanceof PreflightResult.Ready ready
+                        ? ready.with(Optional.of(journal), List.of())
+                        : result);
+    }
+
+    /**
+     * Plans a {@code rollback} step to the revision that a release has replaced.
+     *
+     * @param undone the oldest release that is undone
+     * @param target the app's pod template in that revision
+     */
+    CompletableFuture<PreflightResult> rollback(Delegation undone, PodTemplateSpec target) {
+        HelmPlan earlier = undone.helmPlan().orElseThrow();
+        return HelmHistory.read(cluster(), spec().namespace(), earlier.release())
+                .thenCompose(history -> {
+                    Optional<HelmRevision> wanted =
+                            history.revision(earlier.fromRevision()).map(HelmHistory.Entry::content);
+                    Optional<String> problem = wanted.isEmpty()
+                            ? Optional.of("Helm no longer has revision " + earlier.fromRevision())
+                            : historyProblem(history, earlier.release());
+                    return problem.map(reason -> refused(List.of(reason)))
+                            .orElseGet(() -> compare(history, wanted.get()).thenCompose(compared -> {
+                                List<String> problems = Stream.concat(
+                                                compared.problems().stream(), compared.harms(true).stream())
+                                        .toList();
+                                HelmPlan plan = plan(
+                                        earlier.release(),
+                                        earlier.kubeContext(),
+                                        earlier.fromRevision(),
+                                        history,
+                                        wanted.get(),
+                                        compared);
+                                return !problems.isEmpty()
+                                        ? refused(problems)
+                                        : check(
+                                                target,
+                                                compared,
+                                                template -> new Delegation(
+                                                        DeployTool.Type.HELM,
+                                                        undone.timeoutSeconds(),
+                                                        "",
+                                                        "",
+                                                        "",
+                                                        stable().getSpec().getTemplate(),
+                                                        template,
+                                                        false,
+                                                        !compared.sharedConfig().isEmpty(),
+                                                        plan));
+                            }));
+                });
+    }
+
+    private static HelmPlan plan(
+            String release,
+            String context,
+            int toRevision,
+            HelmHistory history,
+            HelmRevision wanted,
+            ChartComparison compared) {
+        int from = history.deployed().map(HelmHistory.Entry::number).orElse(0);
+        int last = history.latest().map(HelmHistory.Entry::number).orElse(0);
+        String operation = toRevision > 0 ? "rollback" : last == 0 ? "install" : "upgrade";
+        String subject = "Helm release " + release;
+        List<String> diff = new ArrayList<>(List.of(subject + ": " + operation
+                + history.deployed()
+                        .map(entry -> " from revision " + from + " ("
+                                + entry.content().chart() + ") to ")
+                        .orElse(" ")
+                + (toRevision > 0 ? "revision " + toRevision + " (" + wanted.chart() + ")" : wanted.chart())));
+        Stream.of("pre-" + operation, "post-" + operation)
+                .filter(event -> !wanted.hooks(event).isEmpty())
+                .forEach(event -> diff.add(subject + ": these " + event
+                        + " hooks run in each cluster before its first batch, and are never undone: "
+                        + String.join(", ", wanted.hooks(event))));
+        diff.addAll(compared.diff());
+        Map<String, String> overwritten = new TreeMap<>(compared.overwritten());
+        overwritten.put(subject, Integer.toString(last));
+        ChartChanges changes = compared.changes();
+        return new HelmPlan(
+                release,
+                context,
+                from,
+                last,
+                toRevision,
+                changes.kept(changes.dropped()),
+                from == 0 ? List.of() : changes.kept(changes.created()),
+                diff,
+                overwritten);
+    }
+
+    private CompletableFuture<PreflightResult> refused(List<String> problems) {
+        return CompletableFuture.completedFuture(held.refused(problems));
+    }
+}
