@@ -1,10 +1,10 @@
 package io.jenkins.plugins.greyrelease.manifest;
 
+import io.jenkins.plugins.greyrelease.runtime.LimitedBuffer;
+import io.jenkins.plugins.greyrelease.runtime.Machine;
 import io.jenkins.plugins.greyrelease.runtime.Printable;
 import io.jenkins.plugins.greyrelease.runtime.TextDecoder;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -27,19 +27,6 @@ public final class Kustomize {
     private static final int MAX_QUOTED_CHARACTERS = 2000;
 
     private Kustomize() {}
-
-    /** Runs programs on the machine that has the workspace. */
-    public interface Machine {
-        boolean isUnix();
-
-        /**
-         * Runs a command in the kustomization's directory, with the environment of the step.
-         *
-         * @return the exit code, or empty if the command was killed because it exceeded the timeout
-         */
-        OptionalInt run(List<String> command, OutputStream output, OutputStream errors, Duration timeout)
-                throws IOException, InterruptedException;
-    }
 
     /** The names of the programs that can render a kustomization. */
     public static List<String> programs() {
@@ -119,29 +106,5 @@ public final class Kustomize {
 
     private static ManifestException failure(ManifestSource source, String problem) {
         return new ManifestException(List.of("cannot render '" + source.path() + "': " + problem));
-    }
-
-    /** Keeps the first bytes and discards the rest, so that the program never blocks on a full pipe. */
-    private static final class LimitedBuffer extends OutputStream {
-        private final ByteArrayOutputStream kept = new ByteArrayOutputStream();
-        private final int limit;
-
-        LimitedBuffer(int limit) {
-            this.limit = limit;
-        }
-
-        @Override
-        public void write(int value) {
-            write(new byte[] {(byte) value}, 0, 1);
-        }
-
-        @Override
-        public void write(byte[] bytes, int offset, int length) {
-            kept.write(bytes, offset, Math.min(length, limit - kept.size()));
-        }
-
-        byte[] bytes() {
-            return kept.toByteArray();
-        }
     }
 }

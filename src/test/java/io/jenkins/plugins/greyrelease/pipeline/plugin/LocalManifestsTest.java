@@ -7,6 +7,8 @@ import io.jenkins.plugins.greyrelease.manifest.Kustomize;
 import io.jenkins.plugins.greyrelease.manifest.ManifestSet;
 import io.jenkins.plugins.greyrelease.manifest.ManifestSource;
 import io.jenkins.plugins.greyrelease.manifest.ObjectContent;
+import io.jenkins.plugins.greyrelease.runtime.LocalMachine;
+import io.jenkins.plugins.greyrelease.runtime.Machine;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -81,8 +83,8 @@ class LocalManifestsTest {
 
     @Test
     void programThatDoesNotFinishIsReported() {
-        Kustomize.Machine machine = new LocalManifests.ThisMachine(dir, Map.of());
-        Kustomize.Machine hanging = new Kustomize.Machine() {
+        Machine machine = new LocalMachine(dir, Map.of());
+        Machine hanging = new Machine() {
             @Override
             public boolean isUnix() {
                 return true;
