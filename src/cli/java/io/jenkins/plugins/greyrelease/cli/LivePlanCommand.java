@@ -22,6 +22,7 @@ import io.jenkins.plugins.greyrelease.step.release.SavedRelease;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.List;
@@ -111,12 +112,27 @@ final class LivePlanCommand extends BaseCommand {
                 StepSpec step = release.step();
                 SavedRelease saved =
                         SavedRelease.of(step.name(), release.arguments(step, List.of()), requestedSpec, forecast);
-                Files.writeString(outFile, saved.write());
+                save(saved);
             }
             return report(forecast, release.app().qualifiedName());
         } catch (InterruptedException e) {
             return ExitCodes.ABORTED;
         }
+    }
+
+    private void save(SavedRelease saved) throws IOException {
+        if (release.hasToolArguments()) {
+            Files.writeString(outFile, "");
+            if (Files.isRegularFile(outFile)
+                    && outFile.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+                Files.setPosixFilePermissions(outFile, PosixFilePermissions.fromString("rw-------"));
+            }
+            err().println(
+                            "grey: " + outFile
+                                    + " contains the value of --helm, --deploy or --gitops. Do not publish the file if that value contains secrets");
+            err().flush();
+        }
+        Files.writeString(outFile, saved.write());
     }
 
     private int report(ReleaseForecast forecast, String app) {

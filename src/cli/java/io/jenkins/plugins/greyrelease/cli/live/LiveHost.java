@@ -1,6 +1,8 @@
 package io.jenkins.plugins.greyrelease.cli.live;
 
 import io.jenkins.plugins.greyrelease.cli.option.TextFiles;
+import io.jenkins.plugins.greyrelease.deploy.Deployer;
+import io.jenkins.plugins.greyrelease.deploy.ProgramDeployer;
 import io.jenkins.plugins.greyrelease.image.Registries;
 import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
 import io.jenkins.plugins.greyrelease.manifest.ConfigFiles;
@@ -45,6 +47,7 @@ public class LiveHost implements StepEnvironment {
     private final BatchCheck check;
     private final PrintWriter out;
     private final ReleaseLines lines;
+    private final Deployer deployer;
     private Consumer<ReleaseEvent> listener = event -> {};
     private volatile Release release;
 
@@ -56,6 +59,7 @@ public class LiveHost implements StepEnvironment {
         this.out = out;
         this.lines = new ReleaseLines(
                 session.scheduler(), (at, line) -> ReleaseLines.print(out, at, session.withOptions(line)));
+        this.deployer = new ProgramDeployer(session.programs(Path.of(""), Map.of(), this::print));
     }
 
     /** Stops the running check without a verdict. */
@@ -81,8 +85,12 @@ public class LiveHost implements StepEnvironment {
 
     @Override
     public void log(String line) {
+        print(session.withOptions(line));
+    }
+
+    private void print(String line) {
         lines.flush();
-        ReleaseLines.print(out, session.scheduler().now(), session.withOptions(line));
+        ReleaseLines.print(out, session.scheduler().now(), line);
     }
 
     @Override
@@ -112,6 +120,11 @@ public class LiveHost implements StepEnvironment {
     @Override
     public Registries registries() {
         return registryErrors.of(session.registries(), scheduler());
+    }
+
+    @Override
+    public Deployer deployer() {
+        return deployer;
     }
 
     @Override

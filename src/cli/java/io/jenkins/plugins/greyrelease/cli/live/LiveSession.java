@@ -5,6 +5,10 @@ import io.jenkins.plugins.greyrelease.cli.option.CtrlC;
 import io.jenkins.plugins.greyrelease.cli.option.ExtensionJars;
 import io.jenkins.plugins.greyrelease.cli.option.FleetOptions;
 import io.jenkins.plugins.greyrelease.cli.option.OptionProblems;
+import io.jenkins.plugins.greyrelease.cli.option.ToolKubeconfigs;
+import io.jenkins.plugins.greyrelease.deploy.LocalPrograms;
+import io.jenkins.plugins.greyrelease.deploy.ProgramDeployer;
+import io.jenkins.plugins.greyrelease.deploy.Programs;
 import io.jenkins.plugins.greyrelease.gitlab.Commits;
 import io.jenkins.plugins.greyrelease.image.Registries;
 import io.jenkins.plugins.greyrelease.jira.Tickets;
@@ -31,6 +35,8 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -51,17 +57,24 @@ public final class LiveSession implements AutoCloseable {
     private final RunNotifier notifier;
     private final PrintWriter err;
     private final CommandSpec command;
+    private final ToolKubeconfigs kubeconfigs;
     private final Ids ids = new RandomIds();
     private final RunRef run = new RunRef("grey " + ids.next(8), "");
     private final CtrlC ctrlC = new CtrlC();
     private final String person;
     private Optional<ProcessLock> lock;
 
-    private LiveSession(Connections connections, RunNotifier notifier, PrintWriter err, CommandSpec command) {
+    private LiveSession(
+            Connections connections,
+            RunNotifier notifier,
+            PrintWriter err,
+            CommandSpec command,
+            ToolKubeconfigs kubeconfigs) {
         this.connections = connections;
         this.notifier = notifier;
         this.err = err;
         this.command = command;
+        this.kubeconfigs = kubeconfigs;
         this.person = System.getProperty("user.name", "somebody");
     }
 
@@ -89,7 +102,7 @@ public final class LiveSession implements AutoCloseable {
                 new Tickets(services::jira, scheduler, LinkStore.none(), (run, line) -> log.accept(line), run -> false),
                 new Commits(
                         services::gitlab, scheduler, LinkStore.none(), (run, line) -> log.accept(line), run -> false));
-        return new LiveSession(connections, notifier, err, options.command());
+        return new LiveSession(connections, notifier, err, options.command(), options.toolKubeconfigs(spec));
     }
 
     /** Replaces the step parameter names in a message with the names of the corresponding command-line options. */
@@ -192,10 +205,24 @@ public final class LiveSession implements AutoCloseable {
         return lock.isPresent() ? lock.get() : ProcessProof.NONE;
     }
 
+    /**
+     * Returns the runner for Helm and scripts.
+     *
+     * @param variables the environment of a pipeline step. A kubeconfig that the pipeline sets replaces those of the fleet
+     */
+    public Programs programs(Path directory, Map<String, String> variables, Consumer<String> log) {
+        Programs local = new LocalPrograms(directory, variables, log);
+        String inherited = System.getenv(ToolKubeconfigs.VARIABLE);
+        return Objects.equals(inherited, variables.getOrDefault(ToolKubeconfigs.VARIABLE, inherited))
+                ? call -> local.run(kubeconfigs.applyTo(call))
+                : local;
+    }
+
     /** Predicts what the release would do if it started now. */
     public CompletableFuture<ReleaseForecast> forecast(ReleaseSpec releaseSpec) {
         return ReleaseForecast.of(
-                ReleaseForecast.context(fleet(), registries(), scheduler(), ids, ExtensionJars.installed()),
+                ReleaseForecast.context(fleet(), registries(), scheduler(), ids, ExtensionJars.installed())
+                        .with(new ProgramDeployer(programs(Path.of(""), Map.of(), err::println))),
                 releaseSpec);
     }
 

@@ -209,6 +209,7 @@ public final class ReleaseRunner {
         return (isRollback && "new".equals(ended) ? "restored" : ended)
                 + pods
                 + runs
+                + (Boolean.TRUE.equals(cluster.get("open")) ? ", open" : "")
                 + (String.valueOf(reason).isEmpty() ? "" : ": " + reason);
     }
 

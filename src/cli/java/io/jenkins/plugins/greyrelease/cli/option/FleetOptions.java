@@ -29,6 +29,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -219,6 +220,20 @@ public final class FleetOptions {
         return new KubernetesFleet(checked, credentialsSource()::of, scheduler, new LoginTerminal());
     }
 
+    /** Returns the kubeconfigs of the clusters of {@link #spec}, for Helm and scripts. */
+    public ToolKubeconfigs toolKubeconfigs(FleetSpec checked) {
+        Map<String, ClusterCredentials.KubeconfigFile> found = new TreeMap<>();
+        for (ClusterSpec cluster : checked.clusters()) {
+            if (cluster.access().orElse(null) instanceof Access.Kubeconfig config) {
+                found.put(
+                        cluster.name(),
+                        new ClusterCredentials.KubeconfigFile(
+                                credentialsSource().filesOf(config).files(), config.context()));
+            }
+        }
+        return new ToolKubeconfigs(Optional.ofNullable(kubeconfig), found);
+    }
+
     /** Creates clients for the fleet's external services without sending any request. */
     public ExternalServices services(FleetSpec checked, Scheduler scheduler) {
         return new LiveServices(
@@ -317,14 +332,17 @@ public final class FleetOptions {
                             "the fleet does not specify how to connect to this cluster. Set 'context'"
                                     + " to a kubeconfig context, or set 'server' and 'credentials'"));
             if (access instanceof Access.Kubeconfig config) {
-                Kubeconfigs from = config.credentials().isEmpty()
-                        ? kubeconfigs
-                        : new Kubeconfigs(List.of(file(config.credentials().get())));
-                return from.credentials(config.context());
+                return filesOf(config).credentials(config.context());
             } else if (access instanceof Access.Server server) {
                 return resolveCredentials(server);
             }
             return ClusterCredentials.ServiceAccount.mounted();
+        }
+
+        Kubeconfigs filesOf(Access.Kubeconfig config) {
+            return config.credentials()
+                    .map(id -> new Kubeconfigs(List.of(file(id))))
+                    .orElse(kubeconfigs);
         }
 
         private ClusterCredentials resolveCredentials(Access.Server server) {

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.cli.option;
 
+import io.jenkins.plugins.greyrelease.deploy.ToolParameters;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
 import io.jenkins.plugins.greyrelease.step.release.CanaryBatchArgs;
@@ -87,6 +88,11 @@ public final class ReleaseOptions {
                 || options.keySet().stream().anyMatch(name -> given(name) != null);
     }
 
+    /** Whether an option has chart values or commands, which can contain secrets. */
+    public boolean hasToolArguments() {
+        return options.keySet().stream().anyMatch(name -> ToolParameters.isConfidential(name, given(name)));
+    }
+
     /** Returns the step that performs the release. */
     public StepSpec step() {
         boolean rollsBack = earlier != null;
@@ -101,6 +107,12 @@ public final class ReleaseOptions {
                     spec.commandLine(),
                     (rollsBack ? "--earlier" : "--blue-green")
                             + " cannot be combined with --manifests, --kustomize, --shared-config or --install");
+        }
+        if ((rollsBack || blueGreen) && hasToolArguments()) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    (rollsBack ? "--earlier" : "--blue-green")
+                            + " cannot be combined with --helm, --deploy or the commands of --gitops");
         }
         StepSpec chosen =
                 rollsBack ? StepCatalog.ROLLBACK : blueGreen ? CanaryBatchArgs.BLUE_GREEN : StepCatalog.CANARY_BATCH;

@@ -1,9 +1,9 @@
 package io.jenkins.plugins.greyrelease.cli.option;
 
+import io.jenkins.plugins.greyrelease.deploy.ToolParameters;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -24,6 +24,9 @@ public final class ResumeHint {
 
     /** The commands that end a release without running its remaining batches as planned. */
     private static final List<String> OVERRIDING_COMMANDS = List.of("promote", "rollback", "abort");
+
+    /** Replaces a value that can contain secrets, because hints appear in logs and reports. */
+    private static final String SAME_VALUE = "<the same value>";
 
     private ResumeHint() {}
 
@@ -56,9 +59,24 @@ public final class ResumeHint {
         if (isResumable(release) || !spec.name().equals("run")) {
             return resumeCommand(spec, app);
         }
-        return spec.commandLine().getParseResult().originalArgs().stream()
-                .map(ResumeHint::quoted)
-                .collect(Collectors.joining(" ", "grey ", ""));
+        List<String> shown = new ArrayList<>(List.of("grey"));
+        String previous = "";
+        for (String argument : spec.commandLine().getParseResult().originalArgs()) {
+            String[] pair = argument.split("=", 2);
+            if (isConfidential(previous, argument)) {
+                shown.add(SAME_VALUE);
+            } else if (pair.length == 2 && isConfidential(pair[0], pair[1])) {
+                shown.add(pair[0] + " " + SAME_VALUE);
+            } else {
+                shown.add(quoted(argument));
+            }
+            previous = argument;
+        }
+        return String.join(" ", shown);
+    }
+
+    private static boolean isConfidential(String option, String value) {
+        return option.startsWith("--") && ToolParameters.isConfidential(option.substring(2), value);
     }
 
     /**

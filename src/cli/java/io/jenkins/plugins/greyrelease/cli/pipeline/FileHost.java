@@ -7,6 +7,9 @@ import io.jenkins.plugins.greyrelease.cli.live.LiveReport;
 import io.jenkins.plugins.greyrelease.cli.live.LiveSession;
 import io.jenkins.plugins.greyrelease.cli.live.PipelineTasks;
 import io.jenkins.plugins.greyrelease.cli.live.ReleaseLines;
+import io.jenkins.plugins.greyrelease.deploy.Deployer;
+import io.jenkins.plugins.greyrelease.deploy.ProgramDeployer;
+import io.jenkins.plugins.greyrelease.deploy.Programs;
 import io.jenkins.plugins.greyrelease.image.Registries;
 import io.jenkins.plugins.greyrelease.image.layer.LayerSpec;
 import io.jenkins.plugins.greyrelease.image.layer.Layers;
@@ -56,6 +59,7 @@ final class FileHost extends StepHost {
     private final RegistryFailureLog registryErrors = new RegistryFailureLog(this::log);
     private final SharedState shared;
     private final ReleaseLines lines;
+    private final Deployer deployer;
     private volatile ReleaseSpec spec;
     /** Whether an unanswered prompt is shown on the terminal. */
     private volatile boolean promptPending;
@@ -88,6 +92,15 @@ final class FileHost extends StepHost {
         super(step, context, body);
         this.shared = shared;
         this.lines = shared.log().release(this::logPrefix);
+        Programs programs = shared.session()
+                .programs(workingDirectory(), context.env(), line -> pipeline().execute(() -> log(line)));
+        this.deployer =
+                new ProgramDeployer(call -> programs.run(call).whenCompleteAsync((exit, failure) -> {}, pipeline()));
+    }
+
+    private Path workingDirectory() {
+        return Path.of(context().build().workspace().root())
+                .resolve(context().scope().directory());
     }
 
     @Override
@@ -159,9 +172,7 @@ final class FileHost extends StepHost {
 
     @Override
     public CompletableFuture<ManifestSet> readManifests(ManifestSource source) {
-        Path location = Path.of(context().build().workspace().root())
-                .resolve(context().scope().directory())
-                .resolve(source.path());
+        Path location = workingDirectory().resolve(source.path());
         // Complete on the thread of the pipeline, because the step continues by writing to the log.
         return LocalManifests.readAsync(source, location, context().env())
                 .whenCompleteAsync((set, failure) -> {}, pipeline());
@@ -170,9 +181,12 @@ final class FileHost extends StepHost {
     /** Builds the image layers from local files. */
     @Override
     public CompletableFuture<Layers> layers(LayerSpec order) {
-        Path directory = Path.of(context().build().workspace().root())
-                .resolve(context().scope().directory());
-        return LocalLayers.ofCheckout(directory, order, ForkJoinPool.commonPool(), this::log);
+        return LocalLayers.ofCheckout(workingDirectory(), order, ForkJoinPool.commonPool(), this::log);
+    }
+
+    @Override
+    public Deployer deployer() {
+        return deployer;
     }
 
     @Override
