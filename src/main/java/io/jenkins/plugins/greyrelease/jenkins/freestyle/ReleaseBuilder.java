@@ -23,8 +23,12 @@ public abstract class ReleaseBuilder extends StepBuilder {
     @Override
     public final boolean perform(AbstractBuild<?, ?> build, Launcher launcher, BuildListener listener)
             throws InterruptedException, IOException {
-        Map<String, Object> given =
-                VariableExpansion.of(greyStep().arguments(), build.getEnvironment(listener)::expand);
+        Map<String, Object> given;
+        try {
+            given = VariableExpansion.of(greyStep().arguments(), build.getEnvironment(listener)::expand);
+        } catch (BadArgumentsException e) {
+            throw new AbortException(e.getMessage());
+        }
         return release(build, launcher, listener, greyStep().spec(), given);
     }
 

@@ -1,6 +1,7 @@
 package io.jenkins.plugins.greyrelease.jenkins.freestyle;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.Map;
@@ -22,5 +23,23 @@ class VariableExpansionTest {
         assertThat(VariableExpansion.of(
                         given, text -> text.replace("${V}", "2.0").replace("${FIRST}", "25")))
                 .isEqualTo(Map.of("image", "cart:2.0", "batches", List.of(1, "25%", "rest"), "maxParallel", 2));
+    }
+
+    @Test
+    void leavesTheVariablesOfCommandsToTheShell() {
+        Map<String, Object> given =
+                Map.of("deploy", "./deploy.sh $V", "gitops", Map.of("apply", "echo $V", "timeout", "$V"));
+
+        assertThat(VariableExpansion.of(given, text -> text.replace("$V", "2m")))
+                .isEqualTo(Map.of("deploy", "./deploy.sh $V", "gitops", Map.of("apply", "echo $V", "timeout", "2m")));
+        assertThat(VariableExpansion.of(Map.of("gitops", "$V"), text -> "handled"))
+                .containsEntry("gitops", "handled");
+    }
+
+    @Test
+    void variableCannotAddKeys() {
+        Map.of("helm", "chart=cart; set.tag=$V", "gitops", "$V").forEach((name, value) -> assertThatThrownBy(
+                        () -> VariableExpansion.of(Map.of(name, value), text -> text.replace("$V", "2; timeout=1s")))
+                .hasMessageContaining("would add a key"));
     }
 }
