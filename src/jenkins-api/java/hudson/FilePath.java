@@ -33,6 +33,14 @@ public final class FilePath implements Serializable {
         throw new UnsupportedOperationException();
     }
 
+    public boolean isRemote() {
+        throw new UnsupportedOperationException();
+    }
+
+    public void chmod(int mask) throws IOException, InterruptedException {
+        throw new UnsupportedOperationException();
+    }
+
     public String getName() {
         throw new UnsupportedOperationException();
     }

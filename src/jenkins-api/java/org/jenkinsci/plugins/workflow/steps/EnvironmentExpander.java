@@ -4,6 +4,7 @@ import hudson.EnvVars;
 import java.io.IOException;
 import java.io.Serializable;
 import java.util.Map;
+import java.util.Set;
 
 public abstract class EnvironmentExpander implements Serializable {
     private static final long serialVersionUID = 1L;
@@ -15,6 +16,10 @@ public abstract class EnvironmentExpander implements Serializable {
     }
 
     public static EnvironmentExpander merge(EnvironmentExpander original, EnvironmentExpander subsequent) {
+        throw new UnsupportedOperationException();
+    }
+
+    public Set<String> getSensitiveVariables() {
         throw new UnsupportedOperationException();
     }
 }

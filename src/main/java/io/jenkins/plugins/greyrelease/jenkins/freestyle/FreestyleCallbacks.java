@@ -7,8 +7,10 @@ import hudson.model.AbstractBuild;
 import hudson.model.BuildListener;
 import hudson.model.Computer;
 import hudson.model.Result;
+import io.jenkins.plugins.greyrelease.deploy.Programs;
 import io.jenkins.plugins.greyrelease.image.layer.LayerSpec;
 import io.jenkins.plugins.greyrelease.image.layer.Layers;
+import io.jenkins.plugins.greyrelease.jenkins.release.AgentWorkspace;
 import io.jenkins.plugins.greyrelease.jenkins.release.RunCallbacks;
 import io.jenkins.plugins.greyrelease.jenkins.release.WorkspaceFiles;
 import io.jenkins.plugins.greyrelease.jenkins.release.WorkspaceLayers;
@@ -23,6 +25,7 @@ import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -34,6 +37,7 @@ final class FreestyleCallbacks implements RunCallbacks {
     private final FilePath workspace;
     private final Launcher launcher;
     private final EnvVars environment;
+    private final Set<String> sensitive;
     private final Result result;
     private final CompletableFuture<StepOutcome> end = new CompletableFuture<>();
 
@@ -42,6 +46,7 @@ final class FreestyleCallbacks implements RunCallbacks {
         this.log = listener.getLogger();
         this.launcher = launcher;
         this.environment = build.getEnvironment(listener);
+        this.sensitive = build.getSensitiveBuildVariables();
         this.workspace = build.getWorkspace();
         this.result = build.getResult();
     }
@@ -91,6 +96,14 @@ final class FreestyleCallbacks implements RunCallbacks {
         return CompletableFuture.supplyAsync(
                 () -> new WorkspaceManifests(workspace, launcher, environment).read(source),
                 Computer.threadPoolForRemoting);
+    }
+
+    @Override
+    public CompletableFuture<Programs.Exit> runProgram(Programs.Call call) {
+        return workspace == null
+                ? RunCallbacks.super.runProgram(call)
+                : AgentWorkspace.run(
+                        () -> new AgentWorkspace(workspace, launcher, environment, sensitive), call, this::log);
     }
 
     @Override

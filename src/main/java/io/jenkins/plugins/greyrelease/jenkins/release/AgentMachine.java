@@ -1,6 +1,5 @@
 package io.jenkins.plugins.greyrelease.jenkins.release;
 
-import hudson.EnvVars;
 import hudson.FilePath;
 import hudson.Launcher;
 import hudson.Proc;
@@ -11,14 +10,16 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
+import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Runs programs through the launcher of a step, and therefore inside any container that encloses the step. */
-record AgentMachine(Launcher launcher, FilePath directory, EnvVars environment) implements Machine {
+record AgentMachine(Launcher launcher, FilePath directory, Map<String, String> environment) implements Machine {
     @Override
     public boolean isUnix() {
         return launcher.isUnix();
@@ -27,11 +28,14 @@ record AgentMachine(Launcher launcher, FilePath directory, EnvVars environment) 
     @Override
     public OptionalInt run(List<String> command, OutputStream output, OutputStream errors, Duration timeout)
             throws IOException, InterruptedException {
+        // A launcher expands variables in the values, which would corrupt a password that contains a dollar sign.
+        Map<String, String> escaped = new TreeMap<>(environment);
+        escaped.replaceAll((name, value) -> value.replace("$", "$$"));
         // Unless the launch is quiet, the launchers of container plugins copy the output to the log.
         Proc process = launcher.launch()
                 .cmds(command)
                 .pwd(directory)
-                .envs(environment)
+                .envs(escaped)
                 .stdout(output)
                 .stderr(errors)
                 .quiet(true)

@@ -277,6 +277,7 @@ public final class ManagedRelease {
             saved.manifest = null;
             saved.manifests = null;
             saved.config = null;
+            saved.discardToolArguments();
         }
         save();
         attendance.ended(end);

@@ -1,5 +1,8 @@
 package io.jenkins.plugins.greyrelease.jenkins.release;
 
+import io.jenkins.plugins.greyrelease.deploy.Deployer;
+import io.jenkins.plugins.greyrelease.deploy.ProgramDeployer;
+import io.jenkins.plugins.greyrelease.deploy.Programs;
 import io.jenkins.plugins.greyrelease.image.Registries;
 import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
@@ -47,7 +50,7 @@ final class ReleaseEnvironment implements StepEnvironment {
 
     private final RegistryFailureLog registryFailures = new RegistryFailureLog(this::log);
     /** The name of the plan argument. The plan file's content is saved under the same name. */
-    private static final String PLAN = "plan";
+    static final String PLAN = "plan";
 
     private static final String MANIFEST = "manifest";
 
@@ -56,6 +59,7 @@ final class ReleaseEnvironment implements StepEnvironment {
     private final RunAttachment attendance;
     private final TimelineRecorder history;
     private final StoredManifests manifests;
+    private final Deployer deployer;
     private final CompletableFuture<Release> inProgress;
     private final CompletableFuture<Release> release = new CompletableFuture<>();
 
@@ -72,6 +76,7 @@ final class ReleaseEnvironment implements StepEnvironment {
         this.attendance = attachment;
         this.history = history;
         this.manifests = new StoredManifests(saved, attachment, context.scheduler());
+        this.deployer = new ProgramDeployer(new RunPrograms(attachment::runProgram, context.scheduler()));
     }
 
     /** Creates the {@link ReleaseRun} from the saved arguments. Any error is returned as a failed future. */
@@ -79,7 +84,8 @@ final class ReleaseEnvironment implements StepEnvironment {
         try {
             ReleaseRequest request = ReleaseRequest.of(step, saved.givenArguments());
             checkNamedClusters();
-            return request.run(this, step.takesBlock());
+            return request.run(this, step.takesBlock())
+                    .thenCompose(run -> checkWorkspace(run.spec()).thenApply(checked -> run));
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -99,6 +105,13 @@ final class ReleaseEnvironment implements StepEnvironment {
         if (!problems.isEmpty()) {
             throw new RefusedException(String.join("\n", problems));
         }
+    }
+
+    /** Runs an empty script, so that a release whose scripts cannot run is rejected before it holds any workload. */
+    private CompletableFuture<Void> checkWorkspace(ReleaseSpec spec) {
+        return !hasStartedRelease() && spec.holdsAllClusters()
+                ? deployer.script("exit 0", Map.of(), Programs.START_TIMEOUT, () -> true)
+                : CompletableFuture.completedFuture(null);
     }
 
     @Override
@@ -252,6 +265,11 @@ final class ReleaseEnvironment implements StepEnvironment {
     @Override
     public CompletableFuture<ManifestSet> readManifests(ManifestSource source) {
         return manifests.read(source);
+    }
+
+    @Override
+    public Deployer deployer() {
+        return deployer;
     }
 
     private String storable(String path, String text) {

@@ -1,5 +1,7 @@
 package io.jenkins.plugins.greyrelease.jenkins.release;
 
+import io.jenkins.plugins.greyrelease.deploy.DeployException;
+import io.jenkins.plugins.greyrelease.deploy.Programs;
 import io.jenkins.plugins.greyrelease.manifest.ConfigFiles;
 import io.jenkins.plugins.greyrelease.manifest.ManifestSet;
 import io.jenkins.plugins.greyrelease.manifest.ManifestSource;
@@ -145,14 +147,23 @@ final class RunAttachment {
      * workspace.
      */
     private <T> CompletableFuture<T> read(String path, Function<RunCallbacks, CompletableFuture<T>> reading) {
-        CompletableFuture<RunCallbacks> reader;
-        synchronized (this) {
-            reader = present != null || gone != null ? CompletableFuture.completedFuture(present) : coming;
-        }
-        return reader.thenCompose(callbacks -> callbacks == null
-                ? CompletableFuture.failedFuture(new RefusedException(
-                        "cannot read '" + path + "' from the workspace because the run has ended or was deleted"))
-                : reading.apply(callbacks));
+        return awaitRun()
+                .thenCompose(callbacks -> callbacks == null
+                        ? CompletableFuture.failedFuture(new RefusedException("cannot read '" + path
+                                + "' from the workspace because the run has ended or was deleted"))
+                        : reading.apply(callbacks));
+    }
+
+    CompletableFuture<Programs.Exit> runProgram(Programs.Call call) {
+        return awaitRun()
+                .thenCompose(callbacks -> callbacks == null
+                        ? CompletableFuture.failedFuture(DeployException.failed(
+                                "no workspace is available, because the run has ended or was deleted"))
+                        : callbacks.runProgram(call));
+    }
+
+    private synchronized CompletableFuture<RunCallbacks> awaitRun() {
+        return present != null || gone != null ? CompletableFuture.completedFuture(present) : coming;
     }
 
     CompletableFuture<Verdict> block(Map<String, String> environment, String label) {

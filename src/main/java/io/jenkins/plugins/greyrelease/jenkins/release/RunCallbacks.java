@@ -1,5 +1,7 @@
 package io.jenkins.plugins.greyrelease.jenkins.release;
 
+import io.jenkins.plugins.greyrelease.deploy.DeployException;
+import io.jenkins.plugins.greyrelease.deploy.Programs;
 import io.jenkins.plugins.greyrelease.failover.MoveProgress;
 import io.jenkins.plugins.greyrelease.image.layer.LayerSpec;
 import io.jenkins.plugins.greyrelease.image.layer.Layers;
@@ -50,6 +52,16 @@ public interface RunCallbacks {
     default CompletableFuture<ManifestSet> readManifests(ManifestSource source) {
         return CompletableFuture.failedFuture(
                 new IllegalStateException("cannot read " + source.path() + ": this step does not support manifests"));
+    }
+
+    /**
+     * Makes one attempt to run a program in the run's workspace.
+     *
+     * @return a future that can hang together with the agent. Any failure other than a {@link DeployException} means that
+     *     the agent is not available
+     */
+    default CompletableFuture<Programs.Exit> runProgram(Programs.Call call) {
+        return CompletableFuture.failedFuture(DeployException.failed("no workspace is available"));
     }
 
     /** Whether the run is failing. Called only when a rollback step starts, on that step's thread. */

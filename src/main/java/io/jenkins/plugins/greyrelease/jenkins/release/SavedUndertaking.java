@@ -1,16 +1,19 @@
 package io.jenkins.plugins.greyrelease.jenkins.release;
 
+import io.jenkins.plugins.greyrelease.deploy.ToolParameters;
 import io.jenkins.plugins.greyrelease.runtime.Message;
+import io.jenkins.plugins.greyrelease.runtime.Redaction;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import io.jenkins.plugins.greyrelease.step.release.RollbackArgs;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /**
  * The persistent state of a {@link ManagedRelease}: the request, later decisions such as an abort, and the outcome. All
  * other state is read from the clusters. The saved state contains secrets only if a user put them in a configuration
- * file, or in a manifest outside a Secret. The content of those files is removed when the release ends.
+ * file, in a manifest outside a Secret, in chart values or in a command. All of those are removed when the release ends.
  *
  * <p>Serialized with XStream, so never rename the class or its fields. Field types must pass the Jenkins class filter.
  * Fields that an older plugin version did not write are null.
@@ -108,7 +111,27 @@ final class SavedUndertaking {
      */
     boolean matchesRequest(String otherRun, String otherStep, String otherAsked) {
         boolean unclaimed = known == null ? ended == null : !known;
-        return unclaimed && run.equals(otherRun) && step.equals(otherStep) && asked.equals(otherAsked);
+        return unclaimed
+                && run.equals(otherRun)
+                && step.equals(otherStep)
+                && asked.equals(ended == null ? otherAsked : masked(otherAsked));
+    }
+
+    /** Removes chart values and commands, including those in a saved plan. Call when the release has ended. */
+    void discardToolArguments() {
+        asked = masked(asked);
+        arguments = masked(arguments);
+        Map<String, Object> kept = new LinkedHashMap<>(JsonMaps.read(notes));
+        if (kept.remove(ReleaseEnvironment.PLAN) != null) {
+            notes = JsonMaps.write(kept);
+        }
+    }
+
+    private static String masked(String json) {
+        Map<String, Object> given = JsonMaps.read(json);
+        Map<String, Object> masked = new LinkedHashMap<>(given);
+        masked.replaceAll((name, value) -> ToolParameters.isConfidential(name, value) ? Redaction.HIDDEN : value);
+        return masked.equals(given) ? json : JsonMaps.write(masked);
     }
 
     /** Whether this is a release of the given app and not a rollback. */

@@ -6,6 +6,7 @@ import hudson.model.Item;
 import hudson.model.Run;
 import hudson.model.TaskListener;
 import hudson.util.FormValidation;
+import io.jenkins.plugins.greyrelease.deploy.ToolParameters;
 import io.jenkins.plugins.greyrelease.jenkins.config.FormField;
 import io.jenkins.plugins.greyrelease.jenkins.config.StepTexts;
 import io.jenkins.plugins.greyrelease.jenkins.reader.Language;
@@ -107,6 +108,10 @@ public abstract class GreyStepDescriptor extends StepDescriptor implements Custo
      */
     @Override
     public final String argumentsToString(Map<String, Object> arguments) {
+        if (arguments.keySet().stream().anyMatch(name -> ToolParameters.isConfidential(name, arguments.get(name)))) {
+            // Jenkins would use a step's only argument as the label.
+            return null;
+        }
         return spec.sole().map(arguments::get).orElse(null) instanceof String label
                 ? label
                 : super.argumentsToString(arguments);

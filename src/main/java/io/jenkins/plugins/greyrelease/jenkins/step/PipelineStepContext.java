@@ -11,10 +11,12 @@ import hudson.model.Computer;
 import hudson.model.Result;
 import hudson.model.Run;
 import hudson.model.TaskListener;
+import io.jenkins.plugins.greyrelease.deploy.DeployException;
 import io.jenkins.plugins.greyrelease.failover.MoveProgress;
 import io.jenkins.plugins.greyrelease.image.layer.LayerSpec;
 import io.jenkins.plugins.greyrelease.image.layer.Layers;
 import io.jenkins.plugins.greyrelease.jenkins.failover.FailoversAction;
+import io.jenkins.plugins.greyrelease.jenkins.release.AgentWorkspace;
 import io.jenkins.plugins.greyrelease.jenkins.release.WorkspaceFiles;
 import io.jenkins.plugins.greyrelease.jenkins.release.WorkspaceLayers;
 import io.jenkins.plugins.greyrelease.jenkins.release.WorkspaceManifests;
@@ -30,6 +32,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -131,6 +134,20 @@ record PipelineStepContext(StepContext context, String step) {
         } catch (IOException | InterruptedException e) {
             throw new RefusedException("cannot read '" + path + "' from the workspace: " + e.getMessage());
         }
+    }
+
+    /** @throws IOException if the agent is offline */
+    AgentWorkspace workspace() throws IOException, InterruptedException {
+        FilePath workspace = context.get(FilePath.class);
+        if (workspace == null) {
+            throw DeployException.failed("no workspace is available. Run " + step + " inside a node { } block");
+        }
+        EnvironmentExpander expander = context.get(EnvironmentExpander.class);
+        return new AgentWorkspace(
+                workspace,
+                context.get(Launcher.class),
+                context.get(EnvVars.class),
+                expander == null ? Set.of() : expander.getSensitiveVariables());
     }
 
     CompletableFuture<Layers> layers(LayerSpec order) {

@@ -2,7 +2,9 @@ package io.jenkins.plugins.greyrelease.jenkins.step;
 
 import hudson.AbortException;
 import hudson.model.Run;
+import io.jenkins.plugins.greyrelease.deploy.Programs;
 import io.jenkins.plugins.greyrelease.jenkins.config.JobDefaults;
+import io.jenkins.plugins.greyrelease.jenkins.release.AgentWorkspace;
 import io.jenkins.plugins.greyrelease.jenkins.release.ManagedRelease;
 import io.jenkins.plugins.greyrelease.jenkins.release.ReleaseManager;
 import io.jenkins.plugins.greyrelease.jenkins.release.RunCallbacks;
@@ -143,6 +145,11 @@ final class ReleaseExecution extends StepExecution {
         @Override
         public CompletableFuture<ManifestSet> readManifests(ManifestSource source) {
             return pipeline().readManifests(source);
+        }
+
+        @Override
+        public CompletableFuture<Programs.Exit> runProgram(Programs.Call call) {
+            return AgentWorkspace.run(pipeline()::workspace, call, this::log);
         }
 
         @Override

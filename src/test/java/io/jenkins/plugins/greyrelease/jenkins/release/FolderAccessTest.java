@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests that every step checks the rules of the Jenkins folder before it reads from or writes to a cluster or
@@ -148,6 +149,20 @@ class FolderAccessTest {
         assertSuccess(controller.run(example));
         assertThat(controller.calls).isEmpty();
         assertThat(queries()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"helm: chart", "deploy: ./apply.sh", "gitops: {apply: a, undo: b}"})
+    void rulesAreCheckedBeforeADeployToolRuns(String tool) {
+        String step = "canaryBatch: {app: cart, image: 'cart:2', batches: rest, " + tool;
+
+        assertRejectedWithoutAnyRequest(step + ", namespace: pay}");
+        assertRejectedWithoutAnyRequest(step + ", namespace: pay, clusters: [east]}");
+        assertRejectedWithoutAnyRequest(step + ", namespace: shop, clusters: [east, north]}");
+
+        StepOutcome allowed = controller.run(step + ", namespace: shop, clusters: [east]}");
+        assertThat(allowed.status()).isEqualTo(Status.REFUSED);
+        assertThat(allowed.message()).contains("no workspace is available");
     }
 
     @Test
