@@ -13,7 +13,9 @@ import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
 import io.jenkins.plugins.greyrelease.step.release.ReleaseRun;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -120,6 +122,19 @@ record ReleaseView(
     /** Describes the state in full sentences. Empty if {@link #title} says everything. */
     Message describe() {
         return outcome.map(StepOutcome::reason).orElse(picture.message());
+    }
+
+    /** Maps each cluster in which a user must still run a command to the instruction. */
+    Map<String, String> openClusters() {
+        Map<String, String> open = new LinkedHashMap<>();
+        if (outcome.map(end -> end.result().get("clusters")).orElse(null) instanceof List<?> clusters) {
+            for (Object each : clusters) {
+                if (each instanceof Map<?, ?> cluster && Boolean.TRUE.equals(cluster.get("open"))) {
+                    open.put(String.valueOf(cluster.get("cluster")), String.valueOf(cluster.get("reason")));
+                }
+            }
+        }
+        return open;
     }
 
     /** The CSS class of the state. */

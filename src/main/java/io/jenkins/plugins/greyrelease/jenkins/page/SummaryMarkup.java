@@ -46,7 +46,15 @@ final class SummaryMarkup {
                                                         .with(code(release.picture()
                                                                 .image()))),
                                         span(" " + progress(release.picture().clusters()))),
-                        p().with(each(open, SummaryMarkup::pendingApproval)));
+                        p().with(each(open, SummaryMarkup::pendingApproval)),
+                        each(release.openClusters(), SummaryMarkup::openCluster));
+    }
+
+    private static ContainerTag<?> openCluster(String cluster, String instruction) {
+        return p().withClass("grey-state tone-warn")
+                .with(
+                        strong(say("page.cluster-open", "Action needed in {0}", cluster)),
+                        span(" " + instruction).attr("translate", "no"));
     }
 
     private static String progress(List<ClusterStatus> clusters) {
