@@ -3,14 +3,20 @@ package io.jenkins.plugins.greyrelease.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jenkins.plugins.greyrelease.cli.option.ReleaseOptions;
+import io.jenkins.plugins.greyrelease.cli.option.ResumeHint;
+import io.jenkins.plugins.greyrelease.deploy.DeployScripts;
+import io.jenkins.plugins.greyrelease.deploy.DeployTool;
+import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.step.Parameter;
 import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
+import io.jenkins.plugins.greyrelease.step.release.CanaryBatchArgs;
 import io.jenkins.plugins.greyrelease.step.release.ReleaseRequest;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,7 +76,12 @@ class RunParametersTest {
             case DURATION -> "45s";
             case AMOUNT -> "30%";
             case BATCHES -> "2,25%,rest";
-            case ANY -> "weights=5 100; match=header X-Canary: yes";
+            case ANY ->
+                switch (parameter.name()) {
+                    case "helm" -> "chart=charts/cart; set.image.tag={tag}";
+                    case "deploy", "gitops" -> "apply=./apply.sh; undo=./undo.sh";
+                    default -> "weights=5 100; match=header X-Canary: yes";
+                };
             default ->
                 parameter.choices().isEmpty() ? "other" : parameter.choices().get(1);
         };
@@ -145,5 +156,25 @@ class RunParametersTest {
         assertThat(parse(Map.of(
                         "earlier", "cart:1", "batches", "1,rest", "supersede", "true", "spread", "even", "soak", "5m")))
                 .isEqualTo(ReleaseRequest.of(StepCatalog.ROLLBACK, step));
+    }
+
+    @Test
+    void resumeHintOmitsCommandsAndChartValues() {
+        CommandLine run = new CommandLine(new RunCommand());
+        run.parseArgs("--helm=set.a=horse", "--deploy", "login horse", "--gitops", "handled");
+        ReleaseSpec release = CanaryBatchArgs.from(Map.of("app", "cart", "deploy", "x", "batches", "rest"))
+                .spec(
+                        CLUSTERS,
+                        new ReleaseSpec.Change.Delegated(
+                                new DeployScripts(
+                                        DeployTool.Type.DEPLOY, "x", "", List.of(), DeployTool.DEFAULT_TIMEOUT),
+                                "",
+                                "",
+                                Optional.empty(),
+                                false,
+                                false));
+
+        assertThat(ResumeHint.resumeCommand(run.getCommandSpec(), "shop/cart", release))
+                .endsWith("--helm <the same value> --deploy <the same value> --gitops handled");
     }
 }
