@@ -35,7 +35,7 @@ public final class CanaryBatchStep extends NewVersionStep {
     }
 
     public Object getHelm() {
-        return given("helm");
+        return HelmSnippet.of(given("helm"));
     }
 
     @DataBoundSetter
