@@ -208,7 +208,7 @@ public final class LiveSession implements AutoCloseable {
     /**
      * Returns the runner for Helm and scripts.
      *
-     * @param variables the environment of a pipeline step. A kubeconfig that the pipeline sets replaces those of the fleet
+     * @param variables the environment of a pipeline step. A kubeconfig that the pipeline sets takes precedence
      */
     public Programs programs(Path directory, Map<String, String> variables, Consumer<String> log) {
         Programs local = new LocalPrograms(directory, variables, log);

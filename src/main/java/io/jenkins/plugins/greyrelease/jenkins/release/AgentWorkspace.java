@@ -66,8 +66,7 @@ public record AgentWorkspace(
 
     /** Errors also appear on pages and in notifications, where Jenkins does not mask credentials. */
     Programs.Exit masked(Programs.Exit exit) {
-        // A whole key or kubeconfig would make the pattern of a Redaction too deep, so long values are matched
-        // literally.
+        // Long values such as keys are matched literally, because their patterns would be too deep.
         Map<Boolean, List<String>> byIsLong = sensitive.stream()
                 .map(environment::get)
                 .filter(Objects::nonNull)

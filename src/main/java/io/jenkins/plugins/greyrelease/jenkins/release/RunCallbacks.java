@@ -57,7 +57,7 @@ public interface RunCallbacks {
     /**
      * Makes one attempt to run a program in the run's workspace.
      *
-     * @return a future that can hang together with the agent. Any failure other than a {@link DeployException} means that
+     * @return a future that can hang with the agent. Any failure other than a {@link DeployException} means that
      *     the agent is not available
      */
     default CompletableFuture<Programs.Exit> runProgram(Programs.Call call) {

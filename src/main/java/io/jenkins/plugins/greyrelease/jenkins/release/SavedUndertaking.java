@@ -13,7 +13,7 @@ import java.util.Map;
 /**
  * The persistent state of a {@link ManagedRelease}: the request, later decisions such as an abort, and the outcome. All
  * other state is read from the clusters. The saved state contains secrets only if a user put them in a configuration
- * file, in a manifest outside a Secret, in chart values or in a command. All of those are removed when the release ends.
+ * file, in a manifest outside a Secret, in chart values or in a command. Those are removed when the release ends.
  *
  * <p>Serialized with XStream, so never rename the class or its fields. Field types must pass the Jenkins class filter.
  * Fields that an older plugin version did not write are null.
