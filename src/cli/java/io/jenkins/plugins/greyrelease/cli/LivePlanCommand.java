@@ -25,7 +25,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.ZoneId;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -92,7 +91,7 @@ final class LivePlanCommand extends BaseCommand {
             throw usageError("--against: '" + against + "' is not a valid value. The only valid value is 'live'");
         }
         TextFiles.mustBeWritable(outFile);
-        var request = release.request(List.of());
+        var request = release.request(clusters.selectors());
         try (LiveSession session = LiveSession.open(clusters, err())) {
             LiveHost host = new LiveHost(
                     session,
@@ -110,8 +109,8 @@ final class LivePlanCommand extends BaseCommand {
             }
             if (outFile != null && forecast.plan().isPresent()) {
                 StepSpec step = release.step();
-                SavedRelease saved =
-                        SavedRelease.of(step.name(), release.arguments(step, List.of()), requestedSpec, forecast);
+                SavedRelease saved = SavedRelease.of(
+                        step.name(), release.arguments(step, clusters.selectors()), requestedSpec, forecast);
                 save(saved);
             }
             return report(forecast, release.app().qualifiedName());

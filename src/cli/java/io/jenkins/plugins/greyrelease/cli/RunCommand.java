@@ -14,7 +14,6 @@ import io.jenkins.plugins.greyrelease.step.release.ReleaseRequest;
 import io.jenkins.plugins.greyrelease.step.release.SavedRelease;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -106,7 +105,8 @@ final class RunCommand extends BaseCommand {
     private int release() throws IOException {
         check.verify(Consoles.isInteractive());
         Optional<SavedRelease> saved = saved();
-        ReleaseRequest request = saved.map(SavedRelease::request).orElseGet(() -> release.request(List.of()));
+        ReleaseRequest request =
+                saved.map(SavedRelease::request).orElseGet(() -> release.request(clusters.selectors()));
         return terminal().run(request, saved, report);
     }
 

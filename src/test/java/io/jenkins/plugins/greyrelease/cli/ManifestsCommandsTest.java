@@ -218,4 +218,20 @@ class ManifestsCommandsTest {
                 .isEqualTo(ExitCodes.BAD_INPUT);
         assertThat(shell.err()).contains("cannot be combined with --manifests");
     }
+
+    @Test
+    void installRequiresAndAcceptsTheClustersOption() throws IOException {
+        try (ServedClusters clusters = serve()) {
+            shell.file(
+                    "new.yaml",
+                    Files.readString(dir.resolve("deploy/gd9-a/worker.yaml")).replace("orders-worker", "mailer"));
+            String run = "run --app default/mailer --manifests @/new.yaml --batches rest --install --no-check";
+
+            assertThat(grey(run)).isEqualTo(ExitCodes.BAD_INPUT);
+            assertThat(grey(run + " --clusters gd9-a"))
+                    .as(shell.out() + shell.err())
+                    .isEqualTo(ExitCodes.OK);
+            assertThat(clusters.storedObjects("gd9-a")).contains("mailer");
+        }
+    }
 }

@@ -176,6 +176,11 @@ public final class FleetOptions {
         problems.throwIfAny("fleet");
     }
 
+    /** The values of {@code --clusters}. */
+    public List<String> selectors() {
+        return List.copyOf(clusters);
+    }
+
     /** Restricts the fleet to the clusters selected by {@code --clusters}. */
     public FleetSpec chosen(FleetSpec all) {
         return all.with(ClusterSelection.of(all.clusters(), clusters));

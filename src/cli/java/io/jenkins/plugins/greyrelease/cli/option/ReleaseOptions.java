@@ -129,7 +129,8 @@ public final class ReleaseOptions {
         Map<String, Object> arguments = new LinkedHashMap<>();
         arguments.put("app", app.name());
         arguments.put("namespace", app.namespace());
-        if (!clusters.isEmpty()) {
+        // The session's fleet has only the selected clusters. The step skips those without the app, unless it installs.
+        if (!clusters.isEmpty() && Boolean.parseBoolean(String.valueOf(given("install")))) {
             arguments.put("clusters", clusters);
         }
         if (earlier != null && !earlier.isEmpty()) {
