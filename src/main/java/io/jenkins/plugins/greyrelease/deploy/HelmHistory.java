@@ -47,6 +47,11 @@ public record HelmHistory(List<Entry> entries) {
             return description.equals("Rollback to " + revision);
         }
 
+        /** Whether this is a rollback that has failed or was interrupted. */
+        public boolean isIncompleteRollback() {
+            return status().equals("pending-rollback") || description.startsWith("Rollback \"");
+        }
+
         public HelmRevision content() {
             return HelmRevision.of(secret).orElseThrow();
         }
@@ -92,7 +97,7 @@ public record HelmHistory(List<Entry> entries) {
         return newest(entry -> entry.number() == number);
     }
 
-    private Optional<Entry> newest(Predicate<Entry> condition) {
+    Optional<Entry> newest(Predicate<Entry> condition) {
         return entries.stream().filter(condition).reduce((older, newer) -> newer);
     }
 

@@ -2,6 +2,7 @@ package io.jenkins.plugins.greyrelease.deploy;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.jenkins.plugins.greyrelease.manifest.ObjectContent;
@@ -9,6 +10,7 @@ import io.jenkins.plugins.greyrelease.runtime.Hashes;
 import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.io.IOException;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -36,7 +38,9 @@ public record HelmRevision(JsonNode json) {
         }
     }
 
-    /** Decodes a Secret in which Helm stores a revision. Returns empty if the Secret is corrupted; Helm skips it too. */
+    /**
+     * Decodes a Secret in which Helm stores a revision. Returns empty if the Secret is corrupted; Helm skips it too.
+     */
     static Optional<HelmRevision> of(Secret secret) {
         Base64.Decoder base64 = Base64.getDecoder();
         try {
@@ -46,6 +50,22 @@ public record HelmRevision(JsonNode json) {
         } catch (IOException | IllegalArgumentException e) {
             return Optional.empty();
         }
+    }
+
+    /** Returns the Secret with this revision as its content. */
+    Secret storedIn(Secret secret) {
+        Base64.Encoder base64 = Base64.getEncoder();
+        return secret.edit()
+                .addToData("release", base64.encodeToString(base64.encode(Json.gzip(json))))
+                .build();
+    }
+
+    String manifest() {
+        return json.path("manifest").asText();
+    }
+
+    HelmRevision withManifest(String manifest) {
+        return new HelmRevision(json.<ObjectNode>deepCopy().put("manifest", manifest));
     }
 
     public String description() {
@@ -63,19 +83,21 @@ public record HelmRevision(JsonNode json) {
 
     /** Parses the manifest, which does not include the hooks. */
     public List<HasMetadata> objects() {
-        return ChartObjects.parse(
-                json.path("manifest").asText(), json.path("namespace").asText());
+        return ChartObjects.parse(manifest(), json.path("namespace").asText());
     }
 
-    /** Returns the names of the hooks for an event such as {@code pre-upgrade}. */
+    /** Returns the names of the hooks for an event such as {@code pre-upgrade}, starting with those that run code. */
     public List<String> hooks(String event) {
         return hooksFor(event)
+                .sorted(Comparator.comparing(hook -> !hook.path("kind").asText().matches("Job|Pod")))
                 .map(hook -> hook.path("kind").asText().toLowerCase(Locale.ROOT) + "/"
                         + hook.path("name").asText())
                 .toList();
     }
 
-    /** Whether Helm had applied all objects and had started its last hook. Helm stores the revision before each hook. */
+    /**
+     * Whether Helm had applied all objects and had started its last hook. Helm stores the revision before each hook.
+     */
     public boolean hasStartedLastHook() {
         List<JsonNode> hooks = hooksFor("post-upgrade").toList();
         return !hooks.isEmpty()
@@ -99,7 +121,7 @@ public record HelmRevision(JsonNode json) {
      * values and timestamps. Secret values are left out, because the hash is published. Plan hashes include this hash,
      * so never change how it is computed.
      *
-     * @param imageKeys values to leave out because they hold the step's image, which is pinned after the first rendering
+     * @param imageKeys values to omit because they hold the step's image, which is pinned after the first rendering
      */
     public String fingerprint(List<String> imageKeys) {
         List<String> secrets = objects().stream()

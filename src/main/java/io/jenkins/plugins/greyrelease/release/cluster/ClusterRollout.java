@@ -99,7 +99,7 @@ public final class ClusterRollout {
         this.holdsAnyLease = inbox.holdsAnyLease();
         ToolCalls calls = new ToolCalls(
                 process.deployer(),
-                context.name(),
+                context.cluster(),
                 () -> process.imageSources().in(context.member().spec(), spec).change(),
                 this::isOwner);
         this.commands = new CommandRunner(

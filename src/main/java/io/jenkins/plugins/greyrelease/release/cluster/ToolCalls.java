@@ -8,6 +8,7 @@ import io.jenkins.plugins.greyrelease.deploy.HelmChart;
 import io.jenkins.plugins.greyrelease.deploy.HelmHistory;
 import io.jenkins.plugins.greyrelease.deploy.HelmRevision;
 import io.jenkins.plugins.greyrelease.deploy.HelmTarget;
+import io.jenkins.plugins.greyrelease.kube.Cluster;
 import io.jenkins.plugins.greyrelease.manifest.ObjectContent;
 import io.jenkins.plugins.greyrelease.release.PodImages;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
@@ -31,7 +32,7 @@ import java.util.stream.Stream;
  * @param change the step's change for this cluster. A process that only rolls back a release does not have its commands
  * @param isOwner whether this process still owns the release
  */
-record ToolCalls(Deployer deployer, String cluster, Supplier<ReleaseSpec.Change> change, BooleanSupplier isOwner) {
+record ToolCalls(Deployer deployer, Cluster cluster, Supplier<ReleaseSpec.Change> change, BooleanSupplier isOwner) {
 
     CompletableFuture<Void> run(boolean undoes, RolloutSettings settings, Journal journal, ObjectsSnapshot read) {
         Delegation delegation = journal.delegated().orElseThrow();
@@ -45,32 +46,33 @@ record ToolCalls(Deployer deployer, String cluster, Supplier<ReleaseSpec.Change>
                 .or(() -> history.latest().map(HelmHistory.Entry::secret))
                 .orElseThrow(() -> DeployException.failed("the Secret with the release's journal could not be read"));
         HelmTarget target = new HelmTarget(
-                cluster,
+                cluster.name(),
                 settings.namespace(),
                 plan.release(),
                 plan.kubeContext(),
                 Optional.of(HelmTarget.Proof.of(proof)),
                 delegation.timeout());
+        HelmRollback helm = new HelmRollback(deployer, cluster, target, plan, settings.release(), isOwner);
         if (undoes || delegation.restores()) {
-            return rollback(target, undoes ? plan.fromRevision() : plan.toRevision(), true, history);
+            return rollback(helm, undoes ? plan.fromRevision() : plan.toRevision(), true, history);
         }
         // A pending revision was interrupted, and blocks all upgrades until a rollback replaces it.
         Optional<HelmHistory.Entry> pending = history.latest().filter(HelmHistory.Entry::isPending);
         if (pending.filter(entry -> entry.status().equals("pending-upgrade")
                         && entry.content().hasStartedLastHook())
                 .isPresent()) {
-            return rollback(target, pending.get().number(), false, history);
+            return rollback(helm, pending.get().number(), false, history);
         }
         return pending.isEmpty()
                 ? upgrade(target, settings.release())
-                : rollback(target, plan.fromRevision(), false, history)
+                : rollback(helm, plan.fromRevision(), false, history)
                         .thenCompose(done -> upgrade(target, settings.release()));
     }
 
     /** Renders again first, because the workspace or the repository can have changed since the plan was approved. */
     private CompletableFuture<Void> upgrade(HelmTarget target, String release) {
         ReleaseSpec.Change.Delegated delegated = delegated();
-        HelmChart chart = delegated.chartIn(cluster);
+        HelmChart chart = delegated.chartIn(cluster.name());
         return deployer.render(target, chart).thenCompose(rendered -> {
             if (!delegated.isRenderedBy(rendered)) {
                 throw DeployException.failed("the chart or its values have changed since the release started");
@@ -81,16 +83,10 @@ record ToolCalls(Deployer deployer, String cluster, Supplier<ReleaseSpec.Change>
         });
     }
 
-    /** Helm 3 fails if an object of the old revision exists although the current revision lacks it. A retry works. */
-    private CompletableFuture<Void> rollback(HelmTarget target, int revision, boolean runsHooks, HelmHistory history) {
-        Supplier<CompletableFuture<Void>> call = () -> deployer.rollback(target, revision, runsHooks, isOwner);
-        return withoutSecrets(
-                call.get()
-                        .exceptionallyCompose(
-                                failure -> Causes.describe(failure).matches(".*no \\w+ with the name .* found.*")
-                                        ? call.get()
-                                        : CompletableFuture.failedFuture(failure)),
-                () -> history.entries().stream().map(HelmHistory.Entry::content));
+    private static CompletableFuture<Void> rollback(
+            HelmRollback helm, int revision, boolean runsHooks, HelmHistory history) {
+        return withoutSecrets(helm.run(revision, runsHooks, history), () -> history.entries().stream()
+                .map(HelmHistory.Entry::content));
     }
 
     private static CompletableFuture<Void> withoutSecrets(
@@ -128,7 +124,7 @@ record ToolCalls(Deployer deployer, String cluster, Supplier<ReleaseSpec.Change>
                 "GREY_RELEASE",
                 settings.release(),
                 "GREY_CLUSTER",
-                cluster,
+                cluster.name(),
                 "GREY_IMAGE",
                 image);
         return deployer.script(undoes ? scripts.undo() : scripts.apply(), variables, scripts.timeout(), isOwner);

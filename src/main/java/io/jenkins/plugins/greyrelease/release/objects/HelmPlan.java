@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -86,6 +87,17 @@ public record HelmPlan(
                 || history.entries().stream()
                         .anyMatch(each -> entry.isRollbackTo(each.number())
                                 && (isUpgrade.test(each) || each.isPending() && each.hasLabelOf(releaseId)));
+    }
+
+    /**
+     * Returns a sentence to append to the command that rolls back another client's revision, which is never amended.
+     */
+    public String foreignRollbackAdvice() {
+        return dropped.isEmpty()
+                ? ""
+                : ". With Helm 3, first delete "
+                        + dropped.stream().map(KeptObject::named).collect(Collectors.joining(", "))
+                        + ", which that command creates again";
     }
 
     public List<KeptObject> kept() {

@@ -12,12 +12,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** An object in the app's namespace that Helm must not delete while pods of its version run. Stored in the {@link Journal}. */
+/**
+ * An object in the app's namespace that Helm must not delete while pods of its version run. Stored in the {@link
+ * Journal}.
+ */
 public record KeptObject(String type, String name) {
 
     private static final String POLICY = "helm.sh/resource-policy";
 
-    /** The API version of each kind that pods depend on. Kinds such as an Ingress would conflict with their successor. */
+    /**
+     * The API version of each kind that pods depend on. Kinds such as an Ingress would conflict with their successor.
+     */
     private static final Map<String, String> KINDS =
             Map.of("ConfigMap", "v1", "Secret", "v1", "ServiceAccount", "v1", "Service", "v1", "Deployment", "apps/v1");
 
