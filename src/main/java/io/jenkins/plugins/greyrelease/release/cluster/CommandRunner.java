@@ -114,7 +114,10 @@ final class CommandRunner {
                         ? "To discard another client's changes too, run "
                         : "Run ")
                 + delegation.describe(state.undoes(), settings.namespace())
-                + (journal.helmPlan().isEmpty() ? ", or deploy the old version" : "");
+                + journal.helmPlan()
+                        .map(plan ->
+                                state.progress() == CommandState.Progress.SKIPPED ? plan.foreignRollbackAdvice() : "")
+                        .orElse(", or deploy the old version");
     }
 
     /** Whether a command is running, or was interrupted and might still be running. */

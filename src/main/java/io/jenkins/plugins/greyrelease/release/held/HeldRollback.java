@@ -232,6 +232,10 @@ record HeldRollback(HeldCluster cluster) {
                         + (cluster.delegation().followsGit()
                                 ? "restore the old version in Git"
                                 : "run " + cluster.describe(true))
+                        + cluster.journal()
+                                .helmPlan()
+                                .map(HelmPlan::foreignRollbackAdvice)
+                                .orElse("")
                         + ". If the template is one that you want to roll out without batches, run 'kubectl rollout resume "
                         + member.named() + " --namespace " + cluster.settings().namespace() + "' instead");
     }
