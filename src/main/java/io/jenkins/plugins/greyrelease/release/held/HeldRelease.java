@@ -117,7 +117,13 @@ public final class HeldRelease {
     }
 
     private RolloutAction lock(HasMetadata locked) {
-        WorkloadEdit edit = new WorkloadEdit(app.strategy().kind(), locked)
+        // A repeated installation first replaces the content that the failed attempt gave the empty workload.
+        HasMetadata current = cluster.journal().installs()
+                        && !cluster.settings().revert()
+                        && !app.fields().creates()
+                ? app.fields().predicted(Optional.of(locked))
+                : locked;
+        WorkloadEdit edit = new WorkloadEdit(app.strategy().kind(), current)
                 .label(ReleaseLabels.OBJECTS, ObjectsStage.PENDING.label())
                 .label(ReleaseLabels.HOLD, HoldState.OPEN.label());
         String purpose = app.named() + " for release " + cluster.settings().release();
