@@ -32,7 +32,7 @@ public final class JournalDiff {
                         + (each.changes() ? "" : " if the command changes it") + " ("
                         + CountText.of(each.limits().desired(), "pod") + ")"));
         lines(journal.workload()).stream()
-                .filter(line -> !line.endsWith(": " + WITHOUT_BATCHES))
+                .filter(line -> journal.helmPlan().isEmpty() && !line.endsWith(": " + WITHOUT_BATCHES))
                 .forEach(lines::add);
         for (Follower follower : journal.followers()) {
             String named = follower.fields().named() + ": ";

@@ -67,7 +67,9 @@ record NewPodsCheck(Cluster cluster, ReleaseSpec spec, ImageSources images) {
                         List.of(),
                         Stream.concat(
                                         needs.problems().stream()
-                                                .map(problem -> "unless a hook creates the object: " + problem),
+                                                .map(
+                                                        problem -> problem
+                                                                + ". Ignore this warning if a Helm hook or the apply command does that"),
                                         needs.warnings().stream())
                                 .toList())
                 : needs;
