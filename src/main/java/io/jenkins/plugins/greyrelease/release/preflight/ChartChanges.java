@@ -12,15 +12,25 @@ import io.jenkins.plugins.greyrelease.release.objects.ObjectKinds;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.runtime.CountText;
 import io.jenkins.plugins.greyrelease.runtime.Json;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The differences between two revisions of a Helm release, and the rules that need no cluster. */
 public record ChartChanges(String namespace, List<HasMetadata> before, List<HasMetadata> after) {
 
     private static final int MAX_LINES_PER_OBJECT = 60;
+    private static final Pattern BOOKKEEPING =
+            Pattern.compile("(grey-release|meta\\.helm\\.sh)/.*|app\\.kubernetes\\.io/managed-by");
+    private static final Pattern VERSION_LABEL =
+            Pattern.compile("\\S+: [-+] metadata\\.labels\\.(chart|helm\\.sh/chart|app\\.kubernetes\\.io/version): .*");
+    private static final Pattern WHOLE_OBJECT = Pattern.compile("\\S+: (created|deleted|removed).*");
 
     private static final String PLAIN_UPGRADE = "Make this change separately, with a plain 'helm upgrade'";
 
@@ -39,6 +49,18 @@ public record ChartChanges(String namespace, List<HasMetadata> before, List<HasM
     /** Returns the object's content in the old revision, or an empty object. */
     public ObjectNode previous(HasMetadata object) {
         return find(before, object).map(ObjectContent::of).orElseGet(Json::createObjectNode);
+    }
+
+    /** Like {@link #previous(HasMetadata)}, but also covers the Deployment that a failed installation has created. */
+    public ObjectNode previous(HasMetadata object, Optional<HasMetadata> live) {
+        if (!before.isEmpty() || live.filter(Workloads::isBeingInstalled).isEmpty()) {
+            return previous(object);
+        }
+        ObjectNode declared = ObjectContent.of(live.orElseThrow());
+        Stream.of("/metadata/labels", "/metadata/annotations").forEach(map -> declared.at(map)
+                .properties()
+                .removeIf(entry -> BOOKKEEPING.matcher(entry.getKey()).matches()));
+        return declared;
     }
 
     public List<HasMetadata> dropped() {
@@ -115,7 +137,7 @@ public record ChartChanges(String namespace, List<HasMetadata> before, List<HasM
         Stream<ObjectChange> others = after.stream()
                 .filter(each -> !isCompared(each))
                 .map(each -> new ObjectChange(previous(each), ObjectContent.of(each), ObjectContent.of(each)));
-        return Stream.concat(
+        return condensed(Stream.concat(
                         Stream.concat(compared.stream(), others)
                                 .filter(ObjectChange::differs)
                                 .flatMap(ChartChanges::lines),
@@ -126,6 +148,24 @@ public record ChartChanges(String namespace, List<HasMetadata> before, List<HasM
                                                 : KeptObject.of(each, namespace).isPresent()
                                                         ? "deleted when the release ends"
                                                         : "deleted before the first batch")))
+                .toList());
+    }
+
+    /** A log shows only the first lines. Most charts repeat their version in the labels of every object. */
+    private static List<String> condensed(List<String> lines) {
+        Map<String, List<String>> labels = lines.stream()
+                .filter(VERSION_LABEL.asMatchPredicate())
+                .collect(Collectors.groupingBy(
+                        line -> line.substring(line.indexOf(": ")), LinkedHashMap::new, Collectors.toList()));
+        return Stream.concat(
+                        lines.stream()
+                                .filter(VERSION_LABEL.asMatchPredicate().negate())
+                                .sorted(Comparator.comparing(
+                                        line -> !WHOLE_OBJECT.matcher(line).matches())),
+                        labels.entrySet().stream()
+                                .map(same -> same.getValue().size() == 1
+                                        ? same.getValue().get(0)
+                                        : CountText.of(same.getValue().size(), "object") + same.getKey()))
                 .toList();
     }
 

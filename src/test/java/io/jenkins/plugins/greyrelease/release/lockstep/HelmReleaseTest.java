@@ -108,6 +108,7 @@ class HelmReleaseTest {
                 .install()
                 .toVersion2();
         assertRejected("secret/db changes 'password', which the running pods of deployment/cart read");
+        assertRejected("give it fixed values");
     }
 
     @Test

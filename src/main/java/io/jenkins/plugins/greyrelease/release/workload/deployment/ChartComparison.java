@@ -35,6 +35,8 @@ import java.util.stream.Stream;
  */
 record ChartComparison(
         ChartChanges changes, List<ObjectPlanner.Planned> planned, ObjectRules rules, List<String> problems) {
+    private static final String GENERATED_SECRET =
+            ". If the chart generates the content in each upgrade, give it fixed values instead";
 
     static CompletableFuture<ChartComparison> of(Cluster cluster, ReleaseSpec spec, ChartChanges changes) {
         ObjectPlanner planner = new ObjectPlanner(cluster, spec.namespace());
@@ -48,7 +50,7 @@ record ChartComparison(
                                             ObjectKinds.kindOf(content),
                                             spec.namespace(),
                                             file.getMetadata().getName())
-                                    .thenCompose(live -> planner.upgrade(changes.previous(file), content, live));
+                                    .thenCompose(live -> planner.upgrade(changes.previous(file, live), content, live));
                         })
                         .toList())
                 .thenCombine(DeclaredObjects.workloads(cluster, spec.namespace()), (planned, workloads) -> {
@@ -121,7 +123,8 @@ record ChartComparison(
                         others().stream()
                                 .flatMap(each -> rules
                                         .harm(each, acceptsSharedConfig)
-                                        .map(reason -> each.change().named() + " " + reason)
+                                        .map(reason -> each.change().named() + " " + reason
+                                                + (each.change().kind().equals(Kind.SECRET) ? GENERATED_SECRET : ""))
                                         .stream()),
                         rules.routesWithoutPods(others()).stream())
                 .flatMap(each -> each)

@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 import io.jenkins.plugins.greyrelease.deploy.DeployTool;
 import io.jenkins.plugins.greyrelease.deploy.HelmChart;
 import io.jenkins.plugins.greyrelease.deploy.HelmHistory;
+import io.jenkins.plugins.greyrelease.deploy.HelmOwnership;
 import io.jenkins.plugins.greyrelease.deploy.HelmRevision;
 import io.jenkins.plugins.greyrelease.kube.Cluster;
 import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
@@ -168,15 +169,10 @@ record HelmPreflight(HeldPreflight held) {
     /** The release needs a Deployment for its lock, so it creates one without pods. Helm adopts it by its metadata. */
     private CompletableFuture<PreflightResult> install(
             ObjectPlanner.Planned own, ChartComparison compared, Delegation delegation) {
-        ObjectNode content = own.change().after().deepCopy();
-        content.withObject("/metadata/labels").put("app.kubernetes.io/managed-by", "Helm");
-        content.withObject("/metadata/annotations")
-                .put(
-                        "meta.helm.sh/release-name",
-                        delegation.helmPlan().orElseThrow().release())
-                .put("meta.helm.sh/release-namespace", spec().namespace());
+        HelmPlan plan = delegation.helmPlan().orElseThrow();
+        ObjectNode content = HelmOwnership.of(own.change().after(), plan.release(), spec().namespace());
         ObjectChange workload = own.live()
-                .map(ObjectChange::none)
+                .map(live -> plan.fromRevision() == 0 ? replacement(own) : ObjectChange.none(live))
                 .orElseGet(() -> new ObjectChange(Json.createObjectNode(), content, content));
         Journal journal = new Journal(Journal.NO_REVISION, workload, List.of(), List.of(), delegation);
         Deployment wanted = ((Deployment) own.predicted())
@@ -190,6 +186,13 @@ record HelmPreflight(HeldPreflight held) {
                 .thenApply(result -> result instanceof PreflightResult.Ready ready
                         ? ready.with(Optional.of(journal), List.of())
                         : result);
+    }
+
+    /** Helm has never applied the Deployment of the failed installation, and so would remove none of its fields. */
+    private static ObjectChange replacement(ObjectPlanner.Planned own) {
+        ObjectNode content = own.change().admitted().deepCopy();
+        content.withObjectProperty("spec").set("replicas", own.change().before().at("/spec/replicas"));
+        return new ObjectChange(own.change().before(), content, content);
     }
 
     /**
