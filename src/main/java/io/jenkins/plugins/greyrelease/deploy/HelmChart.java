@@ -54,7 +54,9 @@ public record HelmChart(
                 .toList();
     }
 
-    /** Replaces the placeholders. Parts of the image are always set as strings, because a tag can look like a number. */
+    /**
+     * Replaces the placeholders. Parts of the image are always set as strings, because a tag can look like a number.
+     */
     public HelmChart in(String cluster, Optional<String> image) {
         UnaryOperator<String> local = text -> ClusterPath.in(cluster, text);
         List<String> imageKeys = imageKeys();

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /** Runs the real {@code helm} program and real scripts. Thread-safe. */
 public final class ProgramDeployer implements Deployer {
@@ -19,6 +20,12 @@ public final class ProgramDeployer implements Deployer {
     private static final Duration HELM_GRACE = Duration.ofSeconds(15);
 
     private static final int MAX_QUOTED_CHARACTERS = 600;
+
+    /** A shell reports a killed program with this exit code plus the number of the signal. */
+    private static final int SIGNAL_BASE = 128;
+
+    private static final Pattern UNKNOWN_KIND =
+            Pattern.compile("no matches for kind \"(\\w+)\" in version \"([\\w./-]+)\"");
 
     /** A chart that only prints the UID of a Secret. Helm has no other command that reads an arbitrary object. */
     private static final Map<String, String> PROBE = Map.of(
@@ -173,7 +180,21 @@ public final class ProgramDeployer implements Deployer {
             throw DeployException.failed(
                     "helm is not on the PATH of the machine that has the workspace. Install Helm 3.13 or later");
         }
+        if (code > SIGNAL_BASE) {
+            throw DeployException.failed("Helm was killed by signal " + (code - SIGNAL_BASE));
+        }
         if (code != 0) {
+            List<String> kinds = UNKNOWN_KIND
+                    .matcher(exit.errors())
+                    .results()
+                    .map(match -> match.group(1) + " (" + match.group(2) + ")")
+                    .distinct()
+                    .toList();
+            if (!kinds.isEmpty()) {
+                throw DeployException.failed("the cluster does not serve " + String.join(", ", kinds)
+                        + ". Check the API versions, or install the CustomResourceDefinitions first. Helm's dry run skips those in a chart's crds directory."
+                        + " To install them, run 'helm show crds CHART | kubectl apply --server-side -f -'");
+            }
             throw DeployException.failed("Helm exited with code " + code + ": " + error(exit.errors()));
         }
         return exit.output();
