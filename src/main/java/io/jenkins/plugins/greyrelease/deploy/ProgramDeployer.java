@@ -171,7 +171,8 @@ public final class ProgramDeployer implements Deployer {
                 isWanted));
     }
 
-    private static String output(Programs.Exit exit) {
+    /** Returns the output of Helm, or throws a {@link DeployException} that describes its failure. */
+    public static String output(Programs.Exit exit) {
         int code = exit.code()
                 .orElseThrow(
                         () -> DeployException.failed(

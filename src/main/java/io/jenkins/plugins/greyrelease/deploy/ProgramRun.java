@@ -172,7 +172,9 @@ public final class ProgramRun {
 
     private List<String> arguments() {
         return call.command().stream()
-                .map(argument -> argument.equals(Programs.FILES) ? files() : argument)
+                .map(argument -> argument.equals(Programs.FILES) || argument.startsWith("--values=" + Programs.FILES)
+                        ? argument.replace(Programs.FILES, files())
+                        : argument)
                 .toList();
     }
 
