@@ -128,6 +128,8 @@ class ExamplesTest {
                             || file.equals(FLEET.resolve("load.csv").toString())
                             || file.equals(FLEET.resolve("autoscale.yaml").toString())
                             || file.startsWith(FLEET.resolve("manifests") + "/")
+                            // ManualCommandsTest rehearses these with the pipelines of docs/migrate.md.
+                            || file.matches(PIPELINES + "/(chart|overlay)/.*")
                             // RoleTest checks these against the calls that the steps make.
                             || file.startsWith("examples/rbac/")
                             // ProxyExamplesTest runs these.
