@@ -11,7 +11,9 @@ import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
 import io.jenkins.plugins.greyrelease.release.state.WorkloadRevision;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -40,17 +42,21 @@ public record RevisionHistory(String cluster, Revision now, List<Revision> befor
         /**
          * Whether the templates are equal apart from labels and annotations, such as the annotation that
          * {@code kubectl rollout restart} sets. {@link ReleaseLabels#MANIFESTS} does count, because it stands for a
-         * version of the app's other objects.
+         * version of the app's other objects. So does a chart's annotation such as {@code checksum/config}.
          */
         boolean hasPodsOf(PodTemplateSpec other) {
             return TemplateHash.same(withoutMetadata(template), withoutMetadata(other))
-                    && manifests(template).equals(manifests(other));
+                    && checksums(template).equals(checksums(other));
         }
 
-        private static Optional<String> manifests(PodTemplateSpec template) {
-            return Optional.ofNullable(template.getMetadata())
+        private static Map<String, String> checksums(PodTemplateSpec template) {
+            Map<String, String> annotations = new HashMap<>(Optional.ofNullable(template.getMetadata())
                     .map(ObjectMeta::getAnnotations)
-                    .map(annotations -> annotations.get(ReleaseLabels.MANIFESTS));
+                    .orElse(Map.of()));
+            annotations
+                    .keySet()
+                    .removeIf(key -> !key.equals(ReleaseLabels.MANIFESTS) && !key.matches("(?i).*checksum.*"));
+            return annotations;
         }
 
         private static PodTemplateSpec withoutMetadata(PodTemplateSpec template) {
