@@ -4,6 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.jenkins.plugins.greyrelease.approval.Approval;
 import io.jenkins.plugins.greyrelease.approval.ApproverDirectory;
+import io.jenkins.plugins.greyrelease.deploy.DeployScripts;
+import io.jenkins.plugins.greyrelease.deploy.Deployer;
+import io.jenkins.plugins.greyrelease.deploy.HelmChart;
+import io.jenkins.plugins.greyrelease.deploy.HelmRevision;
+import io.jenkins.plugins.greyrelease.deploy.HelmTarget;
 import io.jenkins.plugins.greyrelease.image.ImageRef;
 import io.jenkins.plugins.greyrelease.image.Registries;
 import io.jenkins.plugins.greyrelease.image.build.ImageLocation;
@@ -25,6 +30,9 @@ import io.jenkins.plugins.greyrelease.pipeline.spi.StepContext;
 import io.jenkins.plugins.greyrelease.pipeline.spi.Workspace;
 import io.jenkins.plugins.greyrelease.pipeline.spi.WrittenFile;
 import io.jenkins.plugins.greyrelease.plan.Spread;
+import io.jenkins.plugins.greyrelease.rehearsal.deploy.SimulatedDeployer;
+import io.jenkins.plugins.greyrelease.rehearsal.deploy.SimulatedScripts;
+import io.jenkins.plugins.greyrelease.rehearsal.deploy.ToolStep;
 import io.jenkins.plugins.greyrelease.rehearsal.scene.AssumedImages;
 import io.jenkins.plugins.greyrelease.rehearsal.scene.SimulatedRegistries;
 import io.jenkins.plugins.greyrelease.rehearsal.trace.AssumedAnswer;
@@ -39,6 +47,7 @@ import io.jenkins.plugins.greyrelease.release.overview.AppKey;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
 import io.jenkins.plugins.greyrelease.runtime.Ids;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
+import io.jenkins.plugins.greyrelease.simulator.apiserver.ApiServer;
 import io.jenkins.plugins.greyrelease.step.ExternalServices;
 import io.jenkins.plugins.greyrelease.step.RegistryFailureLog;
 import io.jenkins.plugins.greyrelease.step.RunNotifier;
@@ -51,6 +60,7 @@ import io.jenkins.plugins.greyrelease.step.approval.VoteRequest;
 import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
 import io.jenkins.plugins.greyrelease.step.failover.ClusterFailoverArgs;
 import io.jenkins.plugins.greyrelease.step.pod.PodExecArgs;
+import io.jenkins.plugins.greyrelease.step.release.ReleaseRequest;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -77,6 +87,9 @@ final class PipelineHost extends StepHost {
     private final ApprovalAnswers approvalAnswers;
     private final Deque<ReleaseEvent> earlyEvents = new ArrayDeque<>();
     private final Set<AppKey> leftBehind = new HashSet<>();
+    private final Set<String> toolAssumptions = new HashSet<>();
+    private Optional<ToolStep> tool = Optional.empty();
+    private Optional<SimulatedScripts> scripts = Optional.empty();
     private ReleaseSpec spec;
     private ReleaseJournal.Entry entry;
 
@@ -195,6 +208,52 @@ final class PipelineHost extends StepHost {
             }
             return CompletableFuture.completedFuture(new ManifestSet(source.path(), objects));
         });
+    }
+
+    @Override
+    protected void beforeRequest(ReleaseRequest request) {
+        if (request instanceof ReleaseRequest.Canary canary) {
+            tool = ToolStep.of(context(), canary.args());
+        }
+        tool.filter(step -> step.tool() instanceof DeployScripts).ifPresent(step -> {
+            scripts = Optional.of(new SimulatedScripts(step, context(), this::server));
+            assumeForTool(SimulatedScripts.assumption(step));
+        });
+    }
+
+    /** As in Jenkins, a step outside {@code node} cannot run a tool. */
+    @Override
+    public Deployer deployer() {
+        return context().scope().node().isEmpty()
+                ? Deployer.NONE
+                : new SimulatedDeployer(
+                        scheduler(), this::server, this::render, (script, variables) -> scripts.orElseThrow()
+                                .run(script, variables));
+    }
+
+    private ApiServer server(String cluster) {
+        return context.setup().fleet().cluster(cluster).server();
+    }
+
+    private HelmRevision render(HelmTarget target, HelmChart chart) {
+        ToolStep step = tool.orElseThrow();
+        Optional<String> image = spec == null
+                ? step.args().image()
+                : spec.change().images().stream().findFirst();
+        HelmRevision rendered =
+                context.setup().charts().render(step, chart, server(target.cluster()), image, this::assumeForTool);
+        if (rendered.json().has("hooks") && toolAssumptions.add("hooks")) {
+            assume("the chart's hooks", "they succeed. A rehearsal does not run them");
+        }
+        return rendered;
+    }
+
+    /** Reports once that the released objects can differ from those of a real run. The verdict is then "Flow only". */
+    private void assumeForTool(String text) {
+        if (toolAssumptions.add(text)) {
+            log("assumed: " + text);
+            context().assumption(WrittenFile.ASSUMPTION, text);
+        }
     }
 
     private boolean isAllowedAnywhere(JsonNode content) {

@@ -1,6 +1,7 @@
 package io.jenkins.plugins.greyrelease.rehearsal;
 
 import io.jenkins.plugins.greyrelease.autoscaler.AutoscaleService;
+import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetSpec;
 import io.jenkins.plugins.greyrelease.manifest.Manifests;
@@ -88,10 +89,11 @@ public final class Rehearsal {
         AssumptionSearch.Result likely = AssumptionSearch.of(options.text(), options.name(), options.pipelineOptions());
         contrary = likely.contrary();
         Discovery.Found found = likely.found();
-        expectedReleases = found.releases();
+
         SplittableRandom random = new SplittableRandom(options.seed());
         Optional<Manifests> manifests = options.manifests().map(path -> Manifests.load(path, found.namespace()));
         setup = ClusterSetup.create(options.fleet(), options.kubernetes(), manifests, found, time, random);
+        expectedReleases = setup.found().releases();
         recorder = new RunRecorder(
                 time, new SimulationRecorder(options.name(), options.seed(), options.replay(), time.now()), progress);
         journal = new ReleaseJournal(recorder);
@@ -110,15 +112,13 @@ public final class Rehearsal {
                 options.fleet().map(FleetSpec::registries).orElse(List.of()),
                 time,
                 new SeededIds(new SplittableRandom(options.seed())));
-        registries.fill(setup.fleet(), found);
+        registries.fill(setup.fleet(), setup.found());
         Releases releases = engine.create(setup.fleet().fleet(), registries.registries(), time, ids);
         fakeServices = new SimulatedServices(
                 time,
                 new SeededIds(new SplittableRandom(options.seed())),
                 new FleetPods(setup.fleet().clusters()),
-                expectedReleases.stream()
-                        .flatMap(expected -> expected.image().stream())
-                        .collect(Collectors.toSet()),
+                newImages(),
                 options.fleet(),
                 line -> recorder.mark(null, Mark.Kind.NOTE, line));
         SimulatedBuilder builder = new SimulatedBuilder(registries::at);
@@ -136,10 +136,17 @@ public final class Rehearsal {
                 options.voters(),
                 recorder,
                 journal,
-                invariants);
+                invariants,
+                setup);
         steps = GreySteps.addTo(
                 CommonSteps.registry(shared.gate()),
                 (step, context, body) -> new PipelineHost(shared, step, context, body));
+    }
+
+    private Set<String> newImages() {
+        return expectedReleases.stream()
+                .flatMap(expected -> expected.newImages().stream())
+                .collect(Collectors.toSet());
     }
 
     private void watchFailovers(Set<String> namespaces) {
@@ -276,6 +283,15 @@ public final class Rehearsal {
                                             expectedRelease.namespace(), expectedRelease.app(), "0", Duration.ZERO));
                         });
             }
+            expectedReleases.stream()
+                    .flatMap(release -> release.followers().stream()
+                            .map(name -> new WatchedApp(release.namespace(), name, "0", Duration.ZERO)))
+                    .distinct()
+                    .filter(each -> !apps.containsKey(each.namespace() + "/" + each.name())
+                            && cluster.server()
+                                    .find(Kind.DEPLOYMENT, each.namespace(), each.name())
+                                    .isPresent())
+                    .forEach(each -> invariants.watch(cluster.server(), each));
         }
     }
 

@@ -3,6 +3,7 @@ package io.jenkins.plugins.greyrelease.rehearsal;
 import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
 import io.jenkins.plugins.greyrelease.pipeline.spi.InputGate;
 import io.jenkins.plugins.greyrelease.rehearsal.invariants.Invariants;
+import io.jenkins.plugins.greyrelease.rehearsal.scene.ClusterSetup;
 import io.jenkins.plugins.greyrelease.rehearsal.scene.SimulatedRegistries;
 import io.jenkins.plugins.greyrelease.release.Releases;
 import io.jenkins.plugins.greyrelease.runtime.Ids;
@@ -28,6 +29,7 @@ import java.util.Optional;
  * @param recorder records the trace
  * @param journal tracks the progress of each cluster
  * @param invariants the conditions that must always hold
+ * @param setup the API servers and the charts, for the simulated deploy tools
  */
 record RehearsalContext(
         Fleet fleet,
@@ -42,4 +44,5 @@ record RehearsalContext(
         Optional<Voters> voters,
         RunRecorder recorder,
         ReleaseJournal journal,
-        Invariants invariants) {}
+        Invariants invariants,
+        ClusterSetup setup) {}

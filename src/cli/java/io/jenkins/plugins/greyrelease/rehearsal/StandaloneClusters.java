@@ -32,7 +32,7 @@ import java.util.function.Consumer;
 public final class StandaloneClusters {
     private final VirtualTime time;
     private final FleetSpec spec;
-    private final Discovery.Found found;
+
     private final long seed;
     private final ClusterSetup setup;
 
@@ -68,7 +68,7 @@ public final class StandaloneClusters {
             FleetSpec fleet, Optional<Manifests> manifests, Discovery.Found found, VirtualTime time, long seed) {
         this.time = time;
         this.spec = fleet;
-        this.found = found;
+
         this.seed = seed;
         setup = ClusterSetup.create(
                 Optional.of(fleet), Optional.empty(), manifests, found, time, new SplittableRandom(seed));
@@ -76,7 +76,7 @@ public final class StandaloneClusters {
 
     /** Creates the registries and services that the fleet configures. Call it at most once. */
     public List<SimulatedHttpService> createServices() {
-        return StandaloneServices.create(spec, fleet(), found, time, new SeededIds(new SplittableRandom(seed)));
+        return StandaloneServices.create(spec, fleet(), setup.found(), time, new SeededIds(new SplittableRandom(seed)));
     }
 
     public SimulatedFleet fleet() {

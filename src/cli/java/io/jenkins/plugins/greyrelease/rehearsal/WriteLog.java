@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.jenkins.plugins.greyrelease.rehearsal.deploy.SimulatedApply;
 import io.jenkins.plugins.greyrelease.simulator.SimulatedFleet;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.SimulatedClusterPort;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.StoredChange;
@@ -33,7 +34,7 @@ public final class WriteLog {
     /** From now on, logs the writes that these clusters receive. */
     public void observe(SimulatedFleet fleet) {
         fleet.clusters().forEach(cluster -> cluster.server().observe(change -> {
-            if (change.who().equals(SimulatedClusterPort.WHO)) {
+            if (change.who().equals(SimulatedClusterPort.WHO) || change.who().equals(SimulatedApply.USER)) {
                 append(cluster.name(), change);
             }
         }));

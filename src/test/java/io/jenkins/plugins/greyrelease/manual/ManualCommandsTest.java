@@ -95,7 +95,17 @@ class ManualCommandsTest {
      */
     @ParameterizedTest
     @ValueSource(
-            strings = {"README.md", "README.zh-CN.md", "docs/releases.md", "docs/rollback.md", "docs/multi-cluster.md"})
+            strings = {
+                "README.md",
+                "README.zh-CN.md",
+                "docs/releases.md",
+                "docs/rollback.md",
+                "docs/multi-cluster.md",
+                "docs/migrate.md",
+                "docs/helm.md",
+                "docs/deploy-command.md",
+                "docs/gitops.md"
+            })
     void jenkinsfilesCanBeRehearsed(Path page) throws IOException {
         Shell shell = new Shell(dir);
         List<String> pipelines = Manual.blocks(page, "groovy");

@@ -45,6 +45,7 @@ final class ReleaseSteps {
         void start(StepContext context, Map<String, Object> given, StepHost host) {
             context.checksNothing();
             ReleaseRequest request = ReleaseRequest.of(step, UnknownFiles.replaced(context, step, given));
+            host.beforeRequest(request);
             request.run(host, host.hasBlock())
                     .whenCompleteAsync(
                             (run, failure) -> {

@@ -37,6 +37,7 @@ import io.jenkins.plugins.greyrelease.step.approval.ApprovalSummary;
 import io.jenkins.plugins.greyrelease.step.approval.ApprovalTickets;
 import io.jenkins.plugins.greyrelease.step.approval.ManualApprovalArgs;
 import io.jenkins.plugins.greyrelease.step.approval.VoteSource;
+import io.jenkins.plugins.greyrelease.step.release.ReleaseRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -122,6 +123,11 @@ public abstract class StepHost implements StepEnvironment, ApprovalHost {
 
     /** A serial executor on the thread that runs the pipeline's steps. */
     protected abstract Executor pipeline();
+
+    /** Called before a release step reads any file or cluster. */
+    protected void beforeRequest(ReleaseRequest request) {
+        // Optional hook.
+    }
 
     /** Called before a release starts, once all arguments are known. */
     protected void beforeRelease(ReleaseSpec spec) {

@@ -1,6 +1,10 @@
 package io.jenkins.plugins.greyrelease.rehearsal.invariants;
 
+import io.jenkins.plugins.greyrelease.deploy.DeployScripts;
+import io.jenkins.plugins.greyrelease.deploy.DeployTool;
+import io.jenkins.plugins.greyrelease.deploy.HelmChart;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
+import io.jenkins.plugins.greyrelease.release.objects.KeptObject;
 import io.jenkins.plugins.greyrelease.release.workload.registry.WorkloadStrategies;
 import io.jenkins.plugins.greyrelease.runtime.CountText;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
@@ -167,8 +171,16 @@ public final class Invariants {
         return name.equals(spec.app())
                 || spec.change().in(view.cluster()) instanceof ReleaseSpec.Change.Apply apply
                         && apply.manifests().deployment(name).isPresent()
+                || spec.change().in(view.cluster()) instanceof ReleaseSpec.Change.Delegated delegated
+                        && isDeployedBy(delegated.tool(), view)
                 || spec.isRollback()
                         && ManifestWrites.appliedBy(view.stable().orElse(null)).startsWith(spec.app() + "/");
+    }
+
+    private static boolean isDeployedBy(DeployTool tool, AppView view) {
+        return tool instanceof HelmChart chart
+                ? KeptObject.belongsTo(chart.release(), view.first())
+                : ((DeployScripts) tool).workloads().contains(view.app().name());
     }
 
     /**

@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.ServiceAccountBuilder;
 import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.api.model.scheduling.v1.PriorityClass;
 import io.fabric8.kubernetes.api.model.scheduling.v1.PriorityClassBuilder;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.PodNeeds;
@@ -51,7 +52,10 @@ final class AssumedObjects {
     static AssumedObjects of(Manifests manifests, List<ExpectedRelease> releases) {
         AssumedObjects assumed = new AssumedObjects(Stream.concat(
                         manifests.objects().stream(),
-                        releases.stream().flatMap(each -> each.initial().objects().stream()))
+                        releases.stream()
+                                .flatMap(each -> each.initial().objects().stream())
+                                // The simulated Helm creates only namespaced objects.
+                                .filter(each -> !(each instanceof PriorityClass)))
                 .toList());
         Stream.concat(assumed.declared.stream(), releases.stream().flatMap(each -> each.manifest().stream()))
                 .forEach(each -> PodTemplateField.of(each)
@@ -147,7 +151,7 @@ final class AssumedObjects {
         String namespace = object.getMetadata().getNamespace();
         boolean exists = declared.stream()
                 .anyMatch(each -> each.getKind().equals(object.getKind())
-                        && each.getMetadata().getName().equals(name)
+                        && name.equals(each.getMetadata().getName())
                         && (namespace == null
                                 || namespace.equals(each.getMetadata().getNamespace())));
         if (exists) {

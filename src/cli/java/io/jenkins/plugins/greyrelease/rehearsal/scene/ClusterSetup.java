@@ -1,11 +1,15 @@
 package io.jenkins.plugins.greyrelease.rehearsal.scene;
 
+import io.jenkins.plugins.greyrelease.deploy.DeployTool;
+import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.KubernetesVersion;
 import io.jenkins.plugins.greyrelease.kube.fleet.ClusterSelection;
 import io.jenkins.plugins.greyrelease.kube.fleet.ClusterSpec;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetSpec;
 import io.jenkins.plugins.greyrelease.manifest.Manifests;
 import io.jenkins.plugins.greyrelease.plan.Problems;
+import io.jenkins.plugins.greyrelease.rehearsal.deploy.ToolStep;
+import io.jenkins.plugins.greyrelease.release.preflight.ManagingTool;
 import io.jenkins.plugins.greyrelease.simulator.SimulatedCluster;
 import io.jenkins.plugins.greyrelease.simulator.SimulatedFleet;
 import io.jenkins.plugins.greyrelease.simulator.VirtualTime;
@@ -29,8 +33,14 @@ import java.util.stream.Stream;
  *
  * @param remarks human-readable notes on objects that were generated or skipped
  * @param assumed descriptions of objects that pods need but that are missing from the manifests
+ * @param found the requirements of the Jenkinsfile, including those of its charts
  */
-public record ClusterSetup(SimulatedFleet fleet, List<String> remarks, List<String> assumed) {
+public record ClusterSetup(
+        SimulatedFleet fleet,
+        List<String> remarks,
+        List<String> assumed,
+        Discovery.Found found,
+        SimulatedCharts charts) {
     private static final Duration SETTLE_TIMEOUT = Duration.ofMinutes(15);
     private static final String ONLY_CLUSTER = "cluster-1";
 
@@ -48,17 +58,14 @@ public record ClusterSetup(SimulatedFleet fleet, List<String> remarks, List<Stri
             VirtualTime time,
             RandomGenerator random) {
         List<String> remarks = new ArrayList<>();
-        List<ExpectedRelease> releases = found.releases();
+
         List<ClusterSpec> specs = fleet.map(FleetSpec::clusters).orElseGet(() -> named(found, remarks)).stream()
                 .map(spec -> kubernetes.map(spec::simulating).orElse(spec))
                 .toList();
         SimulatedFleet simulated = new SimulatedFleet(specs, time, random);
-        found.drained().forEach(drain -> generateNodes(simulated, specs, drain, remarks));
-        found.drained().stream()
-                .filter(drain -> drain.reboots().orElse(false))
-                .flatMap(drain -> selected(specs, drain.clusters()).stream())
-                .distinct()
-                .forEach(spec -> RebootedNodes.in(simulated.cluster(spec.name()), time));
+        SimulatedCharts charts = new SimulatedCharts(manifests);
+        List<ExpectedRelease> releases = withCharts(simulated, specs, found.releases(), charts);
+        prepareNodes(simulated, specs, found.drained(), time, remarks);
         List<String> assumed = new ArrayList<>();
         manifests.ifPresentOrElse(
                 all -> {
@@ -68,6 +75,14 @@ public record ClusterSetup(SimulatedFleet fleet, List<String> remarks, List<Stri
                         cluster.apply(all);
                     });
                     remarks.addAll(all.remarks());
+                    assumed.addAll(createInitialObjects(
+                            simulated,
+                            specs,
+                            releases.stream()
+                                    .filter(each -> each.chart().isPresent())
+                                    .toList(),
+                            charts,
+                            remarks));
                     assumed.addAll(objects.names());
                     assumed.addAll(assumeGateways(simulated));
                 },
@@ -75,11 +90,13 @@ public record ClusterSetup(SimulatedFleet fleet, List<String> remarks, List<Stri
                     AssumedObjects objects =
                             AssumedObjects.of(new Manifests(List.of(), List.of(), List.of()), releases);
                     assumed.addAll(objects.names());
-                    assumed.addAll(createInitialObjects(simulated, specs, releases, remarks));
+                    assumed.addAll(createInitialObjects(simulated, specs, releases, charts, remarks));
                     generateApps(simulated, specs, withoutApp(simulated, specs, releases), time, remarks);
+                    releases.forEach(release -> generateWorkloads(simulated, specs, release));
                     generateMovedApps(simulated, specs, found.moved(), remarks);
                     simulated.clusters().forEach(objects::createIn);
                 });
+        releases.forEach(release -> markGitopsApp(simulated, specs, release));
         simulated.clusters().forEach(SteadyLoad::on);
         if (!simulated.settle(time, SETTLE_TIMEOUT)) {
             remarks.add("some workloads were not ready when the pipeline started: " + unsettled(simulated));
@@ -88,7 +105,19 @@ public record ClusterSetup(SimulatedFleet fleet, List<String> remarks, List<Stri
             remarks.add("these objects are missing from the manifests and are assumed to exist in the clusters: "
                     + String.join(", ", assumed));
         }
-        return new ClusterSetup(simulated, List.copyOf(remarks), List.copyOf(assumed));
+        return new ClusterSetup(simulated, List.copyOf(remarks), List.copyOf(assumed), found.with(releases), charts);
+    }
+
+    /** Replaces the release of a chart with one entry for each cluster, because the values can differ by cluster. */
+    private static List<ExpectedRelease> withCharts(
+            SimulatedFleet fleet, List<ClusterSpec> specs, List<ExpectedRelease> releases, SimulatedCharts charts) {
+        return releases.stream()
+                .flatMap(release -> release.chart().isEmpty()
+                        ? Stream.of(release)
+                        : selected(specs, release.clusters()).stream()
+                                .map(spec -> charts.expectedIn(
+                                        fleet.cluster(spec.name()).server(), release)))
+                .toList();
     }
 
     private static List<String> assumeGateways(SimulatedFleet fleet) {
@@ -104,22 +133,27 @@ public record ClusterSetup(SimulatedFleet fleet, List<String> remarks, List<Stri
      * @return descriptions of the gateways that the routes of these apps need
      */
     private static List<String> createInitialObjects(
-            SimulatedFleet fleet, List<ClusterSpec> specs, List<ExpectedRelease> releases, List<String> remarks) {
+            SimulatedFleet fleet,
+            List<ClusterSpec> specs,
+            List<ExpectedRelease> releases,
+            SimulatedCharts charts,
+            List<String> remarks) {
         Set<String> apps = new TreeSet<>();
         for (ExpectedRelease release : releases) {
             InitialObjects initial = release.initial();
             for (ClusterSpec spec : selected(specs, release.clusters())) {
                 SimulatedCluster cluster = fleet.cluster(spec.name());
-                if (!initial.objects().isEmpty()
-                        && initial.isFor(spec.name())
-                        && !app(release).isIn(cluster.server())) {
+                if (initial.objects().isEmpty() || !initial.isFor(spec.name())) {
+                    continue;
+                }
+                boolean wasMissing = !app(release).isIn(cluster.server());
+                if (release.chart().isPresent()) {
+                    charts.install(cluster.server(), release);
+                } else if (wasMissing) {
                     initial.createIn(cluster);
-                    GeneratedRoutes.create(
-                            cluster.server(),
-                            app(release),
-                            release.routes().stream()
-                                    .filter(route -> !initial.hasRoute(route))
-                                    .toList());
+                }
+                if (wasMissing && app(release).isIn(cluster.server())) {
+                    GeneratedRoutes.create(cluster.server(), app(release), release.routes());
                     apps.add(release.app());
                 }
             }
@@ -145,6 +179,20 @@ public record ClusterSetup(SimulatedFleet fleet, List<String> remarks, List<Stri
         List<String> generated = names.isEmpty() ? List.of(ONLY_CLUSTER) : names;
         remarks.add("no fleet was specified. Simulating these clusters: " + String.join(", ", generated));
         return FleetSpec.simulated(generated).clusters();
+    }
+
+    private static void prepareNodes(
+            SimulatedFleet fleet,
+            List<ClusterSpec> specs,
+            List<NodeMaintenanceArgs> drains,
+            VirtualTime time,
+            List<String> remarks) {
+        drains.forEach(drain -> generateNodes(fleet, specs, drain, remarks));
+        drains.stream()
+                .filter(drain -> drain.reboots().orElse(false))
+                .flatMap(drain -> selected(specs, drain.clusters()).stream())
+                .distinct()
+                .forEach(spec -> RebootedNodes.in(fleet.cluster(spec.name()), time));
     }
 
     private static void generateNodes(
@@ -236,6 +284,42 @@ public record ClusterSetup(SimulatedFleet fleet, List<String> remarks, List<Stri
         if ((app.equals(name) || name.startsWith(namespace + "/")) && !generatedApp.isIn(server)) {
             generatedApp.createIn(server);
             generated.add(namespace + "/" + app);
+        }
+    }
+
+    /** Generates the other Deployments that a script changes. They run the app's image. */
+    private static void generateWorkloads(SimulatedFleet fleet, List<ClusterSpec> specs, ExpectedRelease release) {
+        for (String name : release.tool().map(ToolStep::workloads).orElse(List.of())) {
+            GeneratedApp workload = new GeneratedApp(
+                    release.namespace(), name, name, app(release).image());
+            selected(specs, release.clusters()).stream()
+                    .map(spec -> fleet.cluster(spec.name()).server())
+                    .filter(server -> !workload.isIn(server))
+                    .forEach(workload::createIn);
+        }
+    }
+
+    /** Adds the annotation of a GitOps controller, so that other steps reject the app as they would in a real run. */
+    private static void markGitopsApp(SimulatedFleet fleet, List<ClusterSpec> specs, ExpectedRelease release) {
+        if (release.tool()
+                .filter(step -> step.tool().type() == DeployTool.Type.GITOPS)
+                .isEmpty()) {
+            return;
+        }
+        for (ClusterSpec spec : selected(specs, release.clusters())) {
+            ApiServer server = fleet.cluster(spec.name()).server();
+            server.find(Kind.DEPLOYMENT, release.namespace(), release.app())
+                    .filter(app -> ManagingTool.of(app)
+                            .filter(ManagingTool::reconciles)
+                            .isEmpty())
+                    .ifPresent(app -> server.update(
+                            SimulatedCluster.OWNER,
+                            Kind.DEPLOYMENT,
+                            app.edit()
+                                    .editMetadata()
+                                    .addToAnnotations("argocd.argoproj.io/tracking-id", release.key())
+                                    .endMetadata()
+                                    .build()));
         }
     }
 

@@ -25,6 +25,7 @@ import io.jenkins.plugins.greyrelease.pipeline.spi.Workspace;
 import io.jenkins.plugins.greyrelease.pipeline.spi.WrittenFile;
 import io.jenkins.plugins.greyrelease.pipeline.steps.CommonSteps;
 import io.jenkins.plugins.greyrelease.plan.BadArgumentsException;
+import io.jenkins.plugins.greyrelease.rehearsal.deploy.ToolStep;
 import io.jenkins.plugins.greyrelease.release.Configuration;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.simulator.VirtualTime;
@@ -92,6 +93,10 @@ public final class Discovery {
             List<String> all =
                     releases.stream().map(ExpectedRelease::namespace).distinct().toList();
             return all.size() == 1 ? all.get(0) : "default";
+        }
+
+        Found with(List<ExpectedRelease> completed) {
+            return new Found(completed, clusters, drained, moved, copiedImages);
         }
     }
 
@@ -278,12 +283,14 @@ public final class Discovery {
                 routes(args),
                 args.config().isPresent()
                         || args.patch().isPresent()
-                        || args.manifests().isPresent(),
+                        || args.manifests().isPresent()
+                        || args.tool().isPresent(),
                 args.config()
                         .map(ConfigArgument::target)
                         .filter(target -> target.mountPath().isEmpty())
                         .map(place -> place.replaces().orElse(Configuration.plainName(args.app()))),
-                initial);
+                initial,
+                ToolStep.of(context, args));
     }
 
     private static Optional<String> read(StepContext context, String path) {

@@ -2,8 +2,11 @@ package io.jenkins.plugins.greyrelease.rehearsal.scene;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.jenkins.plugins.greyrelease.deploy.HelmChart;
+import io.jenkins.plugins.greyrelease.rehearsal.deploy.ToolStep;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A release that the pipeline is expected to request, with the details that are known before the run.
@@ -18,6 +21,7 @@ import java.util.Optional;
  * @param requiredConfigMap the ConfigMap that the new configuration replaces, if any. The app's pods must already use
  *     this ConfigMap
  * @param initial the objects that the clusters start with, if the step releases all objects of the app
+ * @param tool the step, if Helm or a script applies the new version
  */
 public record ExpectedRelease(
         String namespace,
@@ -29,7 +33,8 @@ public record ExpectedRelease(
         List<String> routes,
         boolean hasConfigOrPatch,
         Optional<String> requiredConfigMap,
-        InitialObjects initial) {
+        InitialObjects initial,
+        Optional<ToolStep> tool) {
     public ExpectedRelease {
         clusters = List.copyOf(clusters);
         routes = List.copyOf(routes);
@@ -53,7 +58,8 @@ public record ExpectedRelease(
                 List.of(),
                 false,
                 Optional.empty(),
-                InitialObjects.NONE);
+                InitialObjects.NONE,
+                Optional.empty());
     }
 
     /** The app as {@code namespace/name}. */
@@ -62,7 +68,7 @@ public record ExpectedRelease(
     }
 
     /** The images that the release introduces. */
-    List<String> newImages() {
+    public List<String> newImages() {
         return image.map(List::of)
                 .or(() ->
                         manifest.map(deployment -> deployment.getSpec().getTemplate().getSpec().getContainers().stream()
@@ -74,5 +80,35 @@ public record ExpectedRelease(
     /** Whether the release rolls back to an earlier version. */
     boolean rollsBack() {
         return newImages().isEmpty() && !hasConfigOrPatch;
+    }
+
+    Optional<HelmChart> chart() {
+        return tool.map(ToolStep::tool).filter(HelmChart.class::isInstance).map(HelmChart.class::cast);
+    }
+
+    ExpectedRelease with(Deployment rendered, InitialObjects earlier) {
+        return new ExpectedRelease(
+                namespace,
+                app,
+                clusters,
+                container,
+                image,
+                Optional.of(rendered),
+                routes,
+                hasConfigOrPatch,
+                requiredConfigMap,
+                earlier,
+                tool);
+    }
+
+    /** Returns the other Deployments that the release can change. */
+    public List<String> followers() {
+        return Stream.concat(
+                        tool.stream().flatMap(step -> step.workloads().stream()),
+                        initial.objects().stream()
+                                .filter(Deployment.class::isInstance)
+                                .map(each -> each.getMetadata().getName()))
+                .filter(name -> !name.equals(app))
+                .toList();
     }
 }

@@ -1,6 +1,7 @@
 package io.jenkins.plugins.greyrelease.rehearsal.scene;
 
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
@@ -8,8 +9,11 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetBuilder;
 import io.jenkins.plugins.greyrelease.kube.Kind;
+import io.jenkins.plugins.greyrelease.manifest.ObjectContent;
+import io.jenkins.plugins.greyrelease.release.objects.ObjectKinds;
 import io.jenkins.plugins.greyrelease.simulator.SimulatedCluster;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.ApiServer;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -56,10 +60,15 @@ public record GeneratedApp(String namespace, String name, String container, Stri
                         .withName(map)
                         .endMetadata()
                         .build()));
-        server.create(SimulatedCluster.OWNER, Kind.DEPLOYMENT, deployment());
-        server.create(
-                SimulatedCluster.OWNER,
-                Kind.SERVICE,
+        objects()
+                .forEach(each ->
+                        server.create(SimulatedCluster.OWNER, ObjectKinds.kindOf(ObjectContent.of(each)), each));
+    }
+
+    /** Returns the Deployment, the Service and the PodDisruptionBudget. */
+    List<HasMetadata> objects() {
+        return List.of(
+                deployment(),
                 new ServiceBuilder()
                         .withNewMetadata()
                         .withNamespace(namespace)
@@ -72,10 +81,7 @@ public record GeneratedApp(String namespace, String name, String container, Stri
                         .withTargetPort(new IntOrString(PORT))
                         .endPort()
                         .endSpec()
-                        .build());
-        server.create(
-                SimulatedCluster.OWNER,
-                Kind.PDB,
+                        .build(),
                 new PodDisruptionBudgetBuilder()
                         .withNewMetadata()
                         .withNamespace(namespace)
@@ -133,7 +139,7 @@ public record GeneratedApp(String namespace, String name, String container, Stri
                 .replaceFirst("-+$", "");
     }
 
-    private Deployment deployment() {
+    Deployment deployment() {
         Deployment plain = plain();
         return configMap
                 .map(map -> plain.edit()

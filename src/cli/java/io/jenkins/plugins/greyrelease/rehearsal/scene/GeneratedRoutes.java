@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.jenkins.plugins.greyrelease.kube.Kind;
+import io.jenkins.plugins.greyrelease.manifest.KnownKinds;
 import io.jenkins.plugins.greyrelease.release.RouteName;
 import io.jenkins.plugins.greyrelease.release.traffic.IngressController;
 import io.jenkins.plugins.greyrelease.release.traffic.ProxyRules;
@@ -23,7 +24,7 @@ final class GeneratedRoutes {
     private GeneratedRoutes() {}
 
     /**
-     * Creates the routes. A route of an unknown kind is skipped, and the release later reports it as missing.
+     * Creates missing routes. A route of an unknown kind is skipped, and the release later reports it as missing.
      *
      * @param routes the routes, each in the form {@code HTTPRoute/cart}
      */
@@ -35,6 +36,12 @@ final class GeneratedRoutes {
                     .withNamespace(isElsewhere ? parsed.namespace() : app.namespace())
                     .withName(parsed.name())
                     .build();
+            if (KnownKinds.stored().stream()
+                    .anyMatch(kind -> kind.kind().equals(parsed.kind())
+                            && server.find(kind, name.getNamespace(), name.getName())
+                                    .isPresent())) {
+                continue;
+            }
             Map<String, Object> service = new HashMap<>(Map.of("name", app.service(), "port", 80, "weight", 1));
             String host = app.service();
             if (isElsewhere) {

@@ -2,6 +2,7 @@ package io.jenkins.plugins.greyrelease.rehearsal.scene;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.manifest.KnownKinds;
@@ -9,19 +10,20 @@ import io.jenkins.plugins.greyrelease.manifest.ManifestSet;
 import io.jenkins.plugins.greyrelease.manifest.Manifests;
 import io.jenkins.plugins.greyrelease.manifest.PodTemplateField;
 import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
+import io.jenkins.plugins.greyrelease.release.PodImages;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
-import io.jenkins.plugins.greyrelease.release.RouteName;
 import io.jenkins.plugins.greyrelease.simulator.SimulatedCluster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
- * The objects that a simulated cluster has before a release of {@code manifests} or {@code kustomize}: the objects of
+ * The objects that a simulated cluster has before a release of manifests or a chart: the objects of
  * the release at an earlier version.
  *
  * @param cluster the only cluster that the objects are for, if the release's path differs by cluster
- * @param objects the objects of the kinds that the simulator serves; none if the app is generated instead
+ * @param objects none if the app is generated instead. Only a chart has kinds that the simulator does not serve
  */
 public record InitialObjects(Optional<String> cluster, List<HasMetadata> objects) {
     static final InitialObjects NONE = new InitialObjects(Optional.empty(), List.of());
@@ -40,9 +42,29 @@ public record InitialObjects(Optional<String> cluster, List<HasMetadata> objects
                 .orElseGet(() -> WorkloadFields.template(app).getSpec().getContainers().stream()
                         .map(Container::getImage)
                         .toList());
+        List<HasMetadata> objects = earlier(
+                change.manifests(), released, each -> image.isPresent() ? ManifestSet.isWorkload(each) : each == app);
+        objects.removeIf(each -> kind(each).isEmpty());
+        return new InitialObjects(cluster, objects);
+    }
+
+    /** Derives the earlier version of a chart. If the step sets no image, the Deployments with the app's image change. */
+    static InitialObjects ofChart(String cluster, ManifestSet chart, Deployment app, Optional<String> image) {
+        List<String> released = PodImages.of(app.getSpec().getTemplate()).stream()
+                .filter(each -> image.isEmpty() || PodImages.path(each).equals(PodImages.path(image.get())))
+                .toList();
+        return new InitialObjects(
+                Optional.of(cluster),
+                earlier(
+                        chart,
+                        released,
+                        each -> image.isPresent() ? ManifestSet.isWorkload(each) : each instanceof Deployment));
+    }
+
+    private static List<HasMetadata> earlier(ManifestSet set, List<String> released, Predicate<HasMetadata> mayChange) {
         List<HasMetadata> objects = new ArrayList<>();
-        for (HasMetadata object : change.manifests().objects()) {
-            boolean changes = (image.isPresent() ? ManifestSet.isWorkload(object) : object == app)
+        for (HasMetadata object : set.objects()) {
+            boolean changes = mayChange.test(object)
                     && PodTemplateField.containers(object).stream()
                             .anyMatch(each -> released.contains(each.getImage()));
             if (!changes) {
@@ -57,8 +79,7 @@ public record InitialObjects(Optional<String> cluster, List<HasMetadata> objects
                                 : each.getImage()));
             }
         }
-        objects.removeIf(each -> kind(each).isEmpty());
-        return new InitialObjects(cluster, objects);
+        return objects;
     }
 
     boolean isFor(String name) {
@@ -77,15 +98,6 @@ public record InitialObjects(Optional<String> cluster, List<HasMetadata> objects
                         .isEmpty())
                 .toList();
         simulated.apply(new Manifests(missing, List.of(), List.of()));
-    }
-
-    /** Whether the objects include a route, which is given in the form {@code HTTPRoute/cart}. */
-    boolean hasRoute(String route) {
-        RouteName name = RouteName.of(route);
-        return name.namespace().isEmpty()
-                && objects.stream()
-                        .anyMatch(each -> each.getKind().equals(name.kind())
-                                && each.getMetadata().getName().equals(name.name()));
     }
 
     private static Optional<Kind<?>> kind(HasMetadata object) {
