@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 import io.jenkins.plugins.greyrelease.kube.Selector;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
+import io.jenkins.plugins.greyrelease.release.workload.registry.WorkloadStrategies;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -19,7 +20,7 @@ import java.util.TreeMap;
  *
  * <p>A ReplicaSet without an owner is attributed to the Deployment whose selector matches it, because that Deployment
  * will adopt it. Such a ReplicaSet exists briefly at the end of a release, while its ownership is transferred from the
- * canary Deployment to the stable Deployment.
+ * canary Deployment to the stable Deployment. The parked ReplicaSet of a held Deployment also has pods but no owner.
  *
  * <p>Immutable.
  */
@@ -108,7 +109,8 @@ public final class PodOwners {
                         .getNamespace()
                         .equals(set.getMetadata().getNamespace()))
                 .filter(each -> Selector.matches(
-                        each.getSpec().getSelector(), set.getMetadata().getLabels()))
+                                each.getSpec().getSelector(), set.getMetadata().getLabels())
+                        || WorkloadStrategies.DEFAULT.revision(set).isOriginOf(each))
                 .map(each -> each.getMetadata().getName())
                 .findFirst();
     }

@@ -19,6 +19,7 @@ import io.jenkins.plugins.greyrelease.kube.Selector;
 import io.jenkins.plugins.greyrelease.release.snapshot.PodState;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
+import io.jenkins.plugins.greyrelease.release.workload.registry.WorkloadStrategies;
 import io.jenkins.plugins.greyrelease.step.pod.PodFinder.Role;
 import java.util.ArrayList;
 import java.util.List;
@@ -135,6 +136,7 @@ record PodContext(
     private static boolean belongsTo(Deployment app, ReplicaSet set) {
         String release = Workloads.label(app, ReleaseLabels.RELEASE);
         return Workloads.owns(app, set)
+                || WorkloadStrategies.DEFAULT.revision(set).isOriginOf(app)
                 || !release.isEmpty()
                         && set.getMetadata()
                                 .getName()
