@@ -78,7 +78,9 @@ record GuardedApp(
             return Optional.empty();
         }
         return all.stream()
-                .filter(each -> each != canary && release.equals(label(each, ReleaseLabels.RELEASE)))
+                .filter(each -> each != canary
+                        && each.getMetadata().getName().equals(Workloads.app(canary))
+                        && release.equals(label(each, ReleaseLabels.RELEASE)))
                 .findFirst();
     }
 
