@@ -3,6 +3,7 @@ package io.jenkins.plugins.greyrelease.cli;
 import io.jenkins.plugins.greyrelease.cli.live.LiveSession;
 import io.jenkins.plugins.greyrelease.cli.live.ShortImageNames;
 import io.jenkins.plugins.greyrelease.cli.live.SimilarApp;
+import io.jenkins.plugins.greyrelease.cli.live.StatusText;
 import io.jenkins.plugins.greyrelease.cli.option.Consoles;
 import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
 import io.jenkins.plugins.greyrelease.cli.option.OneApp;
@@ -143,6 +144,7 @@ final class HistoryCommand extends FleetCommand {
                 + end(release));
         lines.add("  " + (release.by().isEmpty() ? "" : "by " + release.by() + ", ") + "release " + release.release()
                 + release.startDetails().map(HistoryCommand::plan).orElse(""));
+        StatusText.workloads(release.workloads()).ifPresent(lines::add);
         appendActions(release.actions(), lines);
         return lines;
     }

@@ -183,6 +183,7 @@ public final class StatusText {
                                 + (origin.by().isEmpty() ? "" : " by " + origin.by()))
                         .orElse("")
                 + (waiting.reason() == Waiting.Reason.DRIVER ? "" : ", owned by " + owner(release.owner())));
+        workloads(release.workloads()).ifPresent(lines::add);
         lines.add("  " + progress(release.clusters()));
         table(
                 release.clusters().stream()
@@ -192,6 +193,13 @@ public final class StatusText {
                 "  ");
         release.clusters().forEach(this::failing);
         lines.add("");
+    }
+
+    /** Returns the line that names the other Deployments of a release, if it has any. */
+    public static Optional<String> workloads(List<String> names) {
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of("  released together with: " + String.join(", ", names));
     }
 
     private String owner(ReleaseOwner owner) {

@@ -18,6 +18,7 @@ import io.jenkins.plugins.greyrelease.release.snapshot.PodState;
 import io.jenkins.plugins.greyrelease.release.state.AppRecord;
 import io.jenkins.plugins.greyrelease.release.state.KubeCalls;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
+import io.jenkins.plugins.greyrelease.release.state.WorkloadRevision;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.release.workload.registry.WorkloadStrategies;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
@@ -80,8 +81,19 @@ final class ClusterReader {
         return member.name();
     }
 
-    /** Reads one app; returns an empty list if it does not exist. */
+    /** Reads one app, and the app whose release has locked it, if any. Returns an empty list if it does not exist. */
     CompletableFuture<List<AppReading>> app(AppKey key) {
+        return single(key).thenCompose(found -> {
+            String leader = found.isEmpty() ? "" : Workloads.label(found.get(0).stable(), ReleaseLabels.LEADER);
+            return leader.isEmpty()
+                    ? CompletableFuture.completedFuture(found)
+                    : single(new AppKey(key.namespace(), leader)).thenApply(leaders -> Stream.concat(
+                                    found.stream(), leaders.stream().filter(found.get(0)::follows))
+                            .toList());
+        });
+    }
+
+    private CompletableFuture<List<AppReading>> single(AppKey key) {
         if (!member.allows(key.namespace())) {
             return CompletableFuture.completedFuture(List.of());
         }
@@ -139,12 +151,13 @@ final class ClusterReader {
         AppKey key = AppKey.of(stable);
         CompletableFuture<AppRecord> record = record(key);
         CompletableFuture<List<FailingPod>> failing = failing(stable, canary);
-        return find(Kind.LEASE, key.namespace(), ReleaseLabels.objectName(key.app()))
-                .thenApply(lease -> lease.map(each -> owner(key, each)).orElse(ReleaseOwner.NONE))
-                .thenCombine(record, (owner, lines) -> new AppReading(stable, canary, owner, lines, List.of()))
-                .thenCombine(
-                        failing,
-                        (app, pods) -> new AppReading(app.stable(), app.canary(), app.owner(), app.record(), pods));
+        CompletableFuture<Optional<WorkloadRevision>> origin = orIfForbidden(
+                HeldOrigin.of(cluster, stable), () -> CompletableFuture.completedFuture(Optional.empty()));
+        CompletableFuture<ReleaseOwner> owner = find(Kind.LEASE, key.namespace(), ReleaseLabels.objectName(key.app()))
+                .thenApply(lease -> lease.map(each -> owner(key, each)).orElse(ReleaseOwner.NONE));
+        return CompletableFuture.allOf(owner, record, failing, origin)
+                .thenApply(all ->
+                        new AppReading(stable, canary, owner.join(), record.join(), failing.join(), origin.join()));
     }
 
     private ReleaseOwner owner(AppKey key, Lease lease) {

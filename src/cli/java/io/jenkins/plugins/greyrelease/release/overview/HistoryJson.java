@@ -47,6 +47,7 @@ public final class HistoryJson {
                 node.put("config", startDetails.config());
             }
         });
+        release.workloads().forEach(node.putArray("workloads")::add);
         ObjectNode clusters = node.putObject("clusters");
         new TreeMap<>(release.clusters()).forEach((name, stage) -> clusters.put(name, stage.word()));
         ArrayNode users = node.putArray("people");

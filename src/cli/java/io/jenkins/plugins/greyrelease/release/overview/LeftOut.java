@@ -1,7 +1,5 @@
 package io.jenkins.plugins.greyrelease.release.overview;
 
-import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
-import io.jenkins.plugins.greyrelease.release.PodImages;
 import io.jenkins.plugins.greyrelease.release.state.ExcludedCluster;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -38,10 +36,6 @@ public final class LeftOut {
                         || other.apps().stream()
                                 .filter(otherApp -> otherApp.key().equals(app.key()))
                                 .anyMatch(appInCluster -> appInCluster.release().equals(excluded.release())
-                                        || !images(appInCluster).equals(images(app))));
-    }
-
-    private static List<String> images(AppReading app) {
-        return PodImages.of(WorkloadFields.template(app.stable()));
+                                        || !appInCluster.images().equals(app.images())));
     }
 }

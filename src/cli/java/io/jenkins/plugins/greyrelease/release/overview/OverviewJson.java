@@ -43,6 +43,7 @@ public final class OverviewJson {
         node.put("app", release.key().app());
         release.from().forEach(node.putArray("from")::add);
         release.to().forEach(node.putArray("to")::add);
+        release.workloads().forEach(node.putArray("workloads")::add);
         node.put("by", release.origin().map(each -> each.by()).orElse(""));
         put(node, "since", release.origin().map(each -> each.since()));
         waiting(node.putObject("waiting"), release.waiting());

@@ -33,8 +33,10 @@ public record PeerClusterVersion(Optional<String> image, String description) {
         for (String name : clusters) {
             fleet.member(name)
                     .map(FleetMember::cluster)
-                    .ifPresent(cluster ->
-                            requests.put(name, cluster.get(WorkloadStrategies.DEFAULT.kind(), namespace, app)));
+                    .ifPresent(cluster -> requests.put(
+                            name,
+                            cluster.get(WorkloadStrategies.DEFAULT.kind(), namespace, app)
+                                    .thenCompose(found -> HeldOrigin.asRunning(cluster, found))));
         }
         return CompletableFuture.allOf(requests.values().toArray(new CompletableFuture<?>[0]))
                 .thenApply(done -> {

@@ -10,6 +10,8 @@ import io.jenkins.plugins.greyrelease.release.action.RolloutGoal;
 import io.jenkins.plugins.greyrelease.release.cluster.ClusterRollout;
 import io.jenkins.plugins.greyrelease.release.decide.FleetState;
 import io.jenkins.plugins.greyrelease.release.decide.RolloutProgress;
+import io.jenkins.plugins.greyrelease.release.objects.Follower;
+import io.jenkins.plugins.greyrelease.release.objects.Journal;
 import io.jenkins.plugins.greyrelease.release.state.PlanBinding;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseStartDetails;
 import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
@@ -105,7 +107,17 @@ final class ClusterStartEvents {
                 spec.isRollback(),
                 String.join(", ", config(context.newTemplate(), context.oldTemplate())),
                 context.oldTemplate().map(TemplateHash::of).orElse(""),
-                context.newTemplate().map(TemplateHash::of).orElse(""));
+                context.newTemplate().map(TemplateHash::of).orElse(""),
+                context.journal().map(ClusterStartEvents::followers).orElse(List.of()));
+    }
+
+    /** Until a script has run, it is unknown which of the held Deployments it changes. */
+    private static List<String> followers(Journal journal) {
+        boolean isKnown = journal.hasCaptured() || journal.helmPlan().isPresent();
+        return journal.followers().stream()
+                .filter(each -> each.changes() || !isKnown)
+                .map(Follower::name)
+                .toList();
     }
 
     /**

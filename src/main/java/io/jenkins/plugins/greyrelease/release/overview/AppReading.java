@@ -1,9 +1,12 @@
 package io.jenkins.plugins.greyrelease.release.overview;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
+import io.jenkins.plugins.greyrelease.release.PodImages;
 import io.jenkins.plugins.greyrelease.release.state.AppRecord;
 import io.jenkins.plugins.greyrelease.release.state.RecordedEvent;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
+import io.jenkins.plugins.greyrelease.release.state.WorkloadRevision;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import java.util.List;
 import java.util.Optional;
@@ -16,13 +19,15 @@ import java.util.Optional;
  * @param owner the holder of the app's Lease
  * @param record the app's release record in this cluster
  * @param failing the pods that are not ready
+ * @param origin the revision of the old pods, if the workload is held
  */
 public record AppReading(
         HasMetadata stable,
         Optional<HasMetadata> canary,
         ReleaseOwner owner,
         AppRecord record,
-        List<FailingPod> failing) {
+        List<FailingPod> failing,
+        Optional<WorkloadRevision> origin) {
     public AppReading {
         failing = List.copyOf(failing);
     }
@@ -39,5 +44,16 @@ public record AppReading(
     /** Returns the recorded events of the release that has locked the app. */
     List<RecordedEvent> events() {
         return record.of(release());
+    }
+
+    /** Returns the images of the stable workload. For a held workload, these are the images of its old pods. */
+    List<String> images() {
+        return PodImages.of(origin.map(WorkloadRevision::template).orElseGet(() -> WorkloadFields.template(stable)));
+    }
+
+    /** Whether the release of the other app has locked this workload. */
+    boolean follows(AppReading other) {
+        return release().equals(other.release())
+                && other.key().equals(new AppKey(key().namespace(), Workloads.label(stable, ReleaseLabels.LEADER)));
     }
 }

@@ -9,6 +9,7 @@ import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.release.version.ImageKeys;
 import io.jenkins.plugins.greyrelease.release.workload.registry.WorkloadStrategies;
+import io.jenkins.plugins.greyrelease.runtime.Futures;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -69,9 +70,11 @@ public record FleetVersions(List<AppVersions> apps, List<String> clusters, Map<S
 
     /** Queries all clusters. Never fails. */
     public static CompletableFuture<FleetVersions> of(Fleet fleet) {
-        return FleetResponses.all(
-                        fleet,
-                        member -> FleetResponses.list(member, WorkloadStrategies.DEFAULT.kind(), Selector.EVERYTHING))
+        return FleetResponses.all(fleet, member -> FleetResponses.list(
+                                member, WorkloadStrategies.DEFAULT.kind(), Selector.EVERYTHING)
+                        .thenCompose(all -> Futures.all(all.stream()
+                                .map(each -> HeldOrigin.asRunning(member.cluster(), each))
+                                .toList())))
                 .thenApply(responses -> new FleetVersions(
                         apps(responses.answers()),
                         List.copyOf(responses.answers().keySet()),

@@ -59,6 +59,11 @@ public record PastRelease(
                 .orElseThrow();
     }
 
+    /** Returns the other Deployments that were released with the app in any cluster. */
+    public List<String> workloads() {
+        return startDetails.map(ReleaseStartDetails::workloads).orElse(List.of());
+    }
+
     /** A user action. */
     public record UserAction(Instant at, Message message) {
 
@@ -107,7 +112,9 @@ public record PastRelease(
                 .map(Line::event)
                 .sorted(Comparator.comparing(RecordedEvent::at))
                 .toList();
-        Optional<ReleaseStartDetails> startDetails = ReleaseStartDetails.in(events);
+        Optional<ReleaseStartDetails> startDetails = ReleaseStartDetails.in(events)
+                .map(details -> details.withWorkloads(ReleaseStartDetails.workloadsIn(
+                        records.values().stream().map(each -> each.of(release)))));
         Optional<ReleaseOrigin> origin = records.values().stream()
                 .flatMap(each -> each.origin(release).stream())
                 .findFirst();

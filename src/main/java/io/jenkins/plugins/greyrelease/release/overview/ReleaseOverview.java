@@ -35,6 +35,7 @@ import java.util.stream.Stream;
  * @param owner the process that owns the release
  * @param waiting what the release is waiting for
  * @param clusters in release order
+ * @param workloads the other Deployments that are released with the app
  */
 public record ReleaseOverview(
         String release,
@@ -44,10 +45,12 @@ public record ReleaseOverview(
         Optional<ReleaseOrigin> origin,
         ReleaseOwner owner,
         Waiting waiting,
-        List<ClusterProgress> clusters) {
+        List<ClusterProgress> clusters,
+        List<String> workloads) {
     public ReleaseOverview {
         from = List.copyOf(from);
         to = List.copyOf(to);
+        workloads = List.copyOf(workloads);
         clusters = List.copyOf(clusters);
     }
 
@@ -58,7 +61,8 @@ public record ReleaseOverview(
     public static List<ReleaseOverview> of(List<ClusterReading> clusters, Instant now) {
         Map<List<Object>, List<LockedApp>> releases = new LinkedHashMap<>();
         clusters.forEach(cluster -> cluster.apps().stream()
-                .filter(app -> !app.release().isEmpty())
+                .filter(app ->
+                        !app.release().isEmpty() && cluster.apps().stream().noneMatch(app::follows))
                 .forEach(app -> releases.computeIfAbsent(List.of(app.key(), app.release()), none -> new ArrayList<>())
                         .add(new LockedApp(cluster, app))));
         return releases.values().stream()
@@ -82,8 +86,7 @@ public record ReleaseOverview(
                 .toList();
         ReleaseOwner owner = describeOwner(places, release);
         List<ReleaseStartDetails> beginnings = places.stream()
-                .flatMap(place -> place.app().events().stream())
-                .flatMap(event -> ReleaseStartDetails.in(event).stream())
+                .flatMap(place -> ReleaseStartDetails.in(place.app().events()).stream())
                 .toList();
         return new ReleaseOverview(
                 release,
@@ -92,7 +95,7 @@ public record ReleaseOverview(
                         .map(ReleaseStartDetails::from)
                         .filter(images -> !images.isEmpty())
                         .findFirst()
-                        .orElseGet(() -> images(first.stable())),
+                        .orElseGet(first::images),
                 beginnings.stream()
                         .map(ReleaseStartDetails::to)
                         .findFirst()
@@ -108,7 +111,9 @@ public record ReleaseOverview(
                         .findFirst(),
                 owner,
                 waiting(owner, progress, now),
-                progress);
+                progress,
+                ReleaseStartDetails.workloadsIn(
+                        places.stream().map(place -> place.app().events())));
     }
 
     /**
@@ -132,12 +137,15 @@ public record ReleaseOverview(
                         ClusterProgress.without(cluster.cluster(), ended(cluster, key, release), cluster.outage()));
     }
 
+    private static Pods pods(HasMetadata workload) {
+        return new Pods(Workloads.replicas(workload), WorkloadFields.readyReplicas(workload));
+    }
+
     private static ClusterProgress locked(ClusterReading cluster, AppReading app) {
-        Pods stable = new Pods(Workloads.replicas(app.stable()), WorkloadFields.readyReplicas(app.stable()));
-        Optional<Pods> canary =
-                app.canary().map(each -> new Pods(Workloads.replicas(each), WorkloadFields.readyReplicas(each)));
+        Pods stable = pods(app.stable());
+        Optional<Pods> canary = app.canary().map(ReleaseOverview::pods);
         // Once the stable Deployment starts to adopt the canary's ReplicaSet, no old pods are left. After the canary is
-        // deleted, the stable Deployment's pods are the new pods.
+        // deleted, the stable Deployment's pods are the new pods. Only a held Deployment still has old pods.
         FinishStep step = FinishStep.of(Workloads.label(app.stable(), ReleaseLabels.STEP));
         boolean handsOver = step == FinishStep.HANDOVER || step == FinishStep.DONE;
         return new ClusterProgress(
@@ -152,7 +160,7 @@ public record ReleaseOverview(
                         .findFirst()
                         .orElse(0),
                 canary.orElse(handsOver ? stable : Pods.NONE),
-                handsOver ? Pods.NONE : stable,
+                handsOver ? app.origin().map(each -> pods(each.object())).orElse(Pods.NONE) : stable,
                 Optional.of(WaitingFor.in(app)),
                 cluster.outage(),
                 app.failing());

@@ -7,6 +7,7 @@ import io.jenkins.plugins.greyrelease.release.PodImages;
 import io.jenkins.plugins.greyrelease.release.ReleaseEvent.Kind;
 import io.jenkins.plugins.greyrelease.release.overview.Waiting.Reason;
 import io.jenkins.plugins.greyrelease.release.state.FinishStep;
+import io.jenkins.plugins.greyrelease.release.state.HoldState;
 import io.jenkins.plugins.greyrelease.release.state.PauseReason;
 import io.jenkins.plugins.greyrelease.release.state.RecordedEvent;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
@@ -56,7 +57,10 @@ final class WaitingFor {
     private Optional<Waiting> edited() {
         HasMetadata stable = app.stable();
         String known = Workloads.label(stable, ReleaseLabels.TEMPLATE);
-        if (known.isEmpty() || TemplateHash.matches(known, WorkloadFields.template(stable))) {
+        // The deploy tool of a held workload applies the new template, and in a rollback the old one.
+        boolean isByTool =
+                HoldState.of(stable) == HoldState.OPEN || HoldState.of(stable) != HoldState.NONE && rollsBack();
+        if (isByTool || known.isEmpty() || TemplateHash.matches(known, WorkloadFields.template(stable))) {
             return Optional.empty();
         }
         List<String> before = events.stream()
@@ -84,12 +88,15 @@ final class WaitingFor {
                 .map(stop -> new Waiting(Reason.DECISION, Optional.of(stop.at()), stop.text()));
     }
 
+    private boolean rollsBack() {
+        return ReleasePhase.of(Workloads.label(app.stable(), ReleaseLabels.PHASE)) == ReleasePhase.BACK
+                || Workloads.rollsBackEverywhere(app.stable());
+    }
+
     private Waiting phase() {
         HasMetadata stable = app.stable();
         ReleasePhase phase = ReleasePhase.of(Workloads.label(stable, ReleaseLabels.PHASE));
-        if (phase == ReleasePhase.BACK
-                || phase == ReleasePhase.BACK_ALL
-                || ReleaseLabels.MODE_REVERT.equals(Workloads.label(stable, ReleaseLabels.MODE))) {
+        if (rollsBack()) {
             String reason = last(Kind.ROLLING_BACK)
                     .map(each -> ": " + each.message().arg(0))
                     .orElse("");
@@ -111,6 +118,12 @@ final class WaitingFor {
         int batch = app.canary()
                 .map(each -> Workloads.number(each, ReleaseLabels.BATCH, 0))
                 .orElse(0);
+        if (batch == 0
+                && HoldState.of(app.stable()) != HoldState.NONE
+                && last(Kind.CLUSTER_STARTED).isPresent()) {
+            return new Waiting(
+                    Reason.PODS, since(Kind.CLUSTER_STARTED), "applying the new version to the paused Deployments");
+        }
         if (batch == 0) {
             return new Waiting(Reason.TURN, Optional.empty(), "locked, waiting for the release to reach this cluster");
         }

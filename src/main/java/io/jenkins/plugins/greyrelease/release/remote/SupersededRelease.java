@@ -283,10 +283,8 @@ public final class SupersededRelease {
         List<RecordedEvent> lines = RecordedEvent.all(events).stream()
                 .filter(line -> line.release().equals(release))
                 .toList();
-        Optional<ReleaseStartDetails> start = lines.stream()
-                .flatMap(line -> ReleaseStartDetails.in(line).stream())
-                .filter(details -> !details.toTemplate().isEmpty())
-                .findFirst();
+        Optional<ReleaseStartDetails> start = ReleaseStartDetails.in(lines)
+                .filter(details -> !details.toTemplate().isEmpty());
         PodTemplateSpec template = WorkloadFields.template(stable);
         if (AppliedBy.hasFinished(release, stable)
                 || start.filter(details -> TemplateHash.matches(details.toTemplate(), template))

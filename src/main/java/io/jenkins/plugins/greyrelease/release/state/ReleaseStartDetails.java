@@ -24,6 +24,7 @@ import java.util.stream.Stream;
  * @param config name of the new ConfigMap; empty if the configuration is unchanged
  * @param fromTemplate {@link TemplateHash} of the old version; empty if not recorded
  * @param toTemplate the template hash of the new version
+ * @param workloads the other Deployments that are released with the app
  */
 public record ReleaseStartDetails(
         String by,
@@ -36,7 +37,8 @@ public record ReleaseStartDetails(
         boolean back,
         String config,
         String fromTemplate,
-        String toTemplate) {
+        String toTemplate,
+        List<String> workloads) {
     /** The JSON key in the line. */
     public static final String KEY = "begins";
 
@@ -44,6 +46,7 @@ public record ReleaseStartDetails(
         from = List.copyOf(from);
         to = List.copyOf(to);
         sizes = List.copyOf(sizes);
+        workloads = List.copyOf(workloads);
     }
 
     public ObjectNode json() {
@@ -53,6 +56,7 @@ public record ReleaseStartDetails(
         sizes.forEach(node.putArray("sizes")::add);
         node.put("plan", plan).put("pods", pods).put("batches", batches).put("back", back);
         node.put("fromTemplate", fromTemplate).put("toTemplate", toTemplate);
+        workloads.forEach(name -> node.withArrayProperty("workloads").add(name));
         return config.isEmpty() ? node : node.put("config", config);
     }
 
@@ -71,7 +75,8 @@ public record ReleaseStartDetails(
                     node.path("back").asBoolean(),
                     node.path("config").asText(),
                     node.path("fromTemplate").asText(),
-                    node.path("toTemplate").asText()));
+                    node.path("toTemplate").asText(),
+                    texts(node.path("workloads"))));
         }
         return Optional.empty();
     }
@@ -81,6 +86,20 @@ public record ReleaseStartDetails(
         return Stream.concat(events.stream().filter(event -> event.is(ReleaseEvent.Kind.WROTE)), events.stream())
                 .flatMap(event -> in(event).stream())
                 .findFirst();
+    }
+
+    /** Returns the other Deployments that a release changes in any cluster, given its lines in each cluster's record. */
+    public static List<String> workloadsIn(Stream<List<RecordedEvent>> records) {
+        return records.flatMap(events -> in(events).stream())
+                .flatMap(details -> details.workloads.stream())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    public ReleaseStartDetails withWorkloads(List<String> all) {
+        return new ReleaseStartDetails(
+                by, from, to, plan, pods, batches, sizes, back, config, fromTemplate, toTemplate, all);
     }
 
     private static List<String> texts(JsonNode array) {

@@ -77,7 +77,7 @@ class FleetMarkupTest {
     @Test
     void historyDoesNotShowARollbackAsReleased() {
         ReleaseStartDetails details = new ReleaseStartDetails(
-                "alice", List.of("cart:2"), List.of("cart:1"), "", 10, 1, List.of("10"), true, "", "", "");
+                "alice", List.of("cart:2"), List.of("cart:1"), "", 10, 1, List.of("10"), true, "", "", "", List.of());
         PastRelease rollback = new PastRelease(
                 "r3",
                 CART,
