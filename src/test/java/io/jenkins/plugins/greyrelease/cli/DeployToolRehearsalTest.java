@@ -33,9 +33,8 @@ class DeployToolRehearsalTest {
         shell.rehearse(shell.file("Jenkinsfile", """
                 node {
                   writeFile file: 'values.yaml', text: 'region: south'
-                  canaryBatch(app: 'orders', namespace: 'shop', clusters: ['gd9-a', 'nh-a'], batches: [1, 'rest'], %s) {
-                    sh './smoke-test.sh'
-                  }
+                  canaryBatch(app: 'orders', namespace: 'shop', clusters: ['gd9-a', 'nh-a'],
+                      batches: [1, 'rest'], %s) { sh './smoke-test.sh' }
                   %s
                 }
                 """.formatted(tool, nextStep)), options);
@@ -86,6 +85,23 @@ class DeployToolRehearsalTest {
     void chartIsInstalledIfTheManifestsLackTheApp() throws IOException {
         assertThat(rehearse(CHART + ", install: true", "", "--manifests", "examples/fleet/manifests/cart.yaml"))
                 .contains("Helm release orders: install", "Finished: SUCCESS");
+    }
+
+    @Test
+    void clustersAcceptAStatefulSetThatMountsItsClaimTemplate() throws IOException {
+        String database = shell.file("db.yaml", """
+                apiVersion: apps/v1
+                kind: StatefulSet
+                metadata: {name: db}
+                spec:
+                  selector: {matchLabels: {app: db}}
+                  volumeClaimTemplates: [{metadata: {name: data}}]
+                  template:
+                    metadata: {labels: {app: db}}
+                    spec: {containers: [{name: db, image: db, volumeMounts: [{name: data, mountPath: /data}]}]}
+                """);
+
+        assertThat(rehearse(CHART, "", "--manifests", database)).contains("Finished: SUCCESS");
     }
 
     @Test

@@ -3,8 +3,10 @@ package io.jenkins.plugins.greyrelease.simulator.validation;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
@@ -12,9 +14,12 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.jenkins.plugins.greyrelease.manifest.ObjectShape;
+import io.jenkins.plugins.greyrelease.manifest.PodTemplateField;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /** Rejects objects that the real API server would not store. All errors of an object are reported together. */
 public final class Validation {
@@ -118,7 +123,7 @@ public final class Validation {
         if (object instanceof Deployment || object instanceof ReplicaSet) {
             WorkloadRules.check(problems, object);
         } else if (object instanceof StatefulSet || object instanceof DaemonSet) {
-            WorkloadRules.checkTemplate(problems, object);
+            WorkloadRules.checkTemplate(problems, object instanceof StatefulSet set ? withClaimVolumes(set) : object);
         } else if (object instanceof Pod pod) {
             PodRules.check(problems, "spec", pod.getSpec());
         } else if (object instanceof ConfigMap map) {
@@ -130,5 +135,21 @@ public final class Validation {
         } else if (object instanceof GenericKubernetesResource custom) {
             CustomResources.validate(problems, custom);
         }
+    }
+
+    /** The pods of a StatefulSet get a volume for each claim template. It replaces a volume of the same name. */
+    private static HasMetadata withClaimVolumes(StatefulSet set) {
+        return PodTemplateField.replaced(set, template -> {
+            PodSpecBuilder pod = template.getSpec().edit();
+            set.getSpec().getVolumeClaimTemplates().stream()
+                    .flatMap(claim -> Stream.ofNullable(claim.getMetadata()))
+                    .map(ObjectMeta::getName)
+                    .forEach(name -> pod.removeMatchingFromVolumes(volume -> Objects.equals(name, volume.getName()))
+                            .addNewVolume()
+                            .withName(name)
+                            .withNewPersistentVolumeClaim(name, false)
+                            .endVolume());
+            return template.edit().withSpec(pod.build()).build();
+        });
     }
 }
