@@ -192,9 +192,7 @@ public final class Workspace {
     public List<String> find(String directory, String pattern) {
         Predicate<String> matches = GlobPattern.ofAnt(pattern);
         String prefix = directory.isEmpty() ? "" : directory + "/";
-        Set<String> all = new TreeSet<>(folder.flatMap(root -> within(root, directory))
-                .map(Workspace::under)
-                .orElse(Set.of()));
+        Set<String> all = new TreeSet<>(onDisk(directory).map(Workspace::under).orElse(Set.of()));
         written.forEach((path, text) -> {
             if (path.startsWith(prefix)) {
                 String name = path.substring(prefix.length());
