@@ -138,7 +138,9 @@ final class HistoryCommand extends FleetCommand {
     private static List<String> lines(PastRelease release) {
         List<String> lines = new ArrayList<>();
         String what = release.startDetails()
-                .map(each -> ShortImageNames.change(each.from(), each.to(), each.config()))
+                .map(each -> each.installs()
+                        ? ShortImageNames.shortened(each.to()) + " (first installation)"
+                        : ShortImageNames.change(each.from(), each.to(), each.config()))
                 .orElse("(details of how this release started are no longer stored)");
         lines.add(DATE_TIME.format(release.started()) + "  " + release.key().describe() + "  " + what + "  "
                 + end(release));

@@ -49,6 +49,11 @@ public record ReleaseStartDetails(
         workloads = List.copyOf(workloads);
     }
 
+    /** Whether the release installs the app. The new template is then also recorded as the old one. */
+    public boolean installs() {
+        return !toTemplate.isEmpty() && toTemplate.equals(fromTemplate);
+    }
+
     public ObjectNode json() {
         ObjectNode node = Json.createObjectNode().put("by", by);
         from.forEach(node.putArray("from")::add);
@@ -88,7 +93,9 @@ public record ReleaseStartDetails(
                 .findFirst();
     }
 
-    /** Returns the other Deployments that a release changes in any cluster, given its lines in each cluster's record. */
+    /**
+     * Returns the other Deployments that a release changes in any cluster, given its lines in each cluster's record.
+     */
     public static List<String> workloadsIn(Stream<List<RecordedEvent>> records) {
         return records.flatMap(events -> in(events).stream())
                 .flatMap(details -> details.workloads.stream())

@@ -41,8 +41,7 @@ public final class RecordedRollbacks {
                 .flatMap(List::stream)
                 .filter(event -> event.release().equals(release))
                 .flatMap(event -> ReleaseStartDetails.in(event).stream())
-                .filter(start ->
-                        !start.toTemplate().isEmpty() && start.toTemplate().equals(start.fromTemplate()))
+                .filter(ReleaseStartDetails::installs)
                 .map(ReleaseStartDetails::toTemplate)
                 .collect(Collectors.toSet());
     }
