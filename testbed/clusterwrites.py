@@ -90,14 +90,21 @@ def _place(write: dict[str, Any], followers: set[str]) -> tuple[str, str, str]:
     """Returns the group within which order matters.
 
     Clusters, namespaces and ReplicaSets are written concurrently. So are the Deployments that follow an app, which are
-    given by their selectors, and the other objects of a set of manifests.
+    given by their selectors, and the other objects of a set of manifests. A GitOps controller can apply a commit before
+    or after the release records that its command has succeeded.
     """
     group = ''
-    if write['kind'] == 'Deployment':
+    if _command(write['before']) != _command(write['after']) and '.succeeded.' in _command(write['after']):
+        group = 'command'
+    elif write['kind'] == 'Deployment':
         group = _selector(write) if _selector(write) in followers else ''
     elif write['kind'] == 'ReplicaSet' or 'grey-release/applied-by' in json.dumps(write):
         group = f'{write["kind"]}/{write["name"]}'
     return write['cluster'], write['namespace'] or '', group
+
+
+def _command(state: dict[str, Any] | None) -> str:
+    return (state or {}).get('metadata', {}).get('labels', {}).get('grey-release/command', '')
 
 
 def _selector(write: dict[str, Any]) -> str:

@@ -5,6 +5,7 @@ Jenkins and the rehearsal get the same adapted text. Every change to a pipeline'
 from __future__ import annotations
 
 import re
+import shlex
 import shutil
 import textwrap
 import zipfile
@@ -21,6 +22,11 @@ COMMIT = '4f1d2c9a0b7e6583d1c2f4a59e8b7c6d5a4f3e21'
 ENVIRONMENT = {'BRANCH_NAME': 'main', 'GIT_COMMIT': COMMIT}
 # logGate needs a minute of logs, and few requests reach a pod in 20 seconds
 SHORT_GATES = {'metricGate': "measure: '20s', every: '5s', minRequests: 10", 'logGate': "measure: '70s', every: '5s'"}
+# The scripts of "deploy" and "gitops". No GitOps controller runs, so a commit is applied directly.
+DEPLOY_SCRIPT = """#!/bin/sh
+exec kubectl --kubeconfig {kubeconfig} --context "$GREY_CLUSTER" --namespace "$GREY_NAMESPACE" \\
+  set image "deployment/$GREY_APP" "*=$GREY_IMAGE"
+"""
 
 
 @dataclass(frozen=True)
@@ -28,6 +34,15 @@ class Source:
     """An unmodified pipeline. Its name is the file path, plus the line number for a block in the manual."""
     name: str
     text: str
+
+
+def why_not_run(source: Source) -> str | None:
+    """Returns the reason why a pipeline cannot run against simulated clusters on this machine, if there is one."""
+    if re.search(r'\bhelm:', source.text):
+        return 'Helm needs the OpenAPI schema of a real API server. Run this pipeline against testbed/up'
+    if re.search(r'\b(kustomize:|(deploy|gitops): \[)', source.text) and not shutil.which('kubectl'):
+        return 'kubectl is not on the PATH'
+    return None
 
 
 def sources() -> list[Source]:
@@ -145,7 +160,7 @@ class Pipeline:
         for file in directory.rglob('*.groovy'):
             file.write_text(self._adapt(file.read_text('utf-8')), 'utf-8')
 
-    def write_workspace(self, directory: Path) -> None:
+    def write_workspace(self, directory: Path, kubeconfig: Path) -> None:
         """Writes the files that a checkout and the pipelines' commands would leave."""
         shutil.copytree(ROOT / 'examples', directory / 'examples')
         # A build would look up its base image in a public registry
@@ -165,6 +180,9 @@ class Pipeline:
         for path, content in files.items():
             (directory / path).parent.mkdir(parents=True, exist_ok=True)
             (directory / path).write_text(content, 'utf-8')
+        for script in ('deploy.sh', 'undo.sh', 'commit.sh'):
+            (directory / script).write_text(DEPLOY_SCRIPT.format(kubeconfig=shlex.quote(str(kubeconfig))))
+            (directory / script).chmod(0o755)
         for artifact in ('target/cart.jar', 'target/cart.war'):
             with zipfile.ZipFile(directory / artifact, 'w') as archive:
                 archive.writestr('index.html', 'cart')
