@@ -172,7 +172,9 @@ public final class HelmTemplate {
         return object.at("/metadata/annotations").has(HOOK);
     }
 
-    /** Returns the JSON of a {@link HelmRevision} with these objects and hooks, and a placeholder for the chart's name. */
+    /**
+     * Returns the JSON of a {@link HelmRevision} with these objects and hooks, and a placeholder for the chart's name.
+     */
     public static ObjectNode revision(String namespace, HelmChart chart, List<? extends JsonNode> objects) {
         ObjectNode json = Json.createObjectNode().put("namespace", namespace);
         json.withObject("/chart/metadata").put("name", chart.release()).put("version", "generated");

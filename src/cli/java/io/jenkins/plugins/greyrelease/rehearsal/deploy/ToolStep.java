@@ -26,7 +26,8 @@ import java.util.regex.Pattern;
  * A rehearsed step with {@code helm}, {@code deploy} or the commands of {@code gitops}.
  *
  * @param valuesFiles the text of the values files when the step started, by path in the workspace
- * @param followsCommand whether a command was skipped before the step. It could have created files or added repositories
+ * @param followsCommand whether a command was skipped before the step. It could have created files or added
+ *     repositories
  */
 public record ToolStep(
         CanaryBatchArgs args,

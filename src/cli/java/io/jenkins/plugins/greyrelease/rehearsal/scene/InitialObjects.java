@@ -48,7 +48,9 @@ public record InitialObjects(Optional<String> cluster, List<HasMetadata> objects
         return new InitialObjects(cluster, objects);
     }
 
-    /** Derives the earlier version of a chart. If the step sets no image, the Deployments with the app's image change. */
+    /**
+     * Derives the earlier version of a chart. If the step sets no image, the Deployments with the app's image change.
+     */
     static InitialObjects ofChart(String cluster, ManifestSet chart, Deployment app, Optional<String> image) {
         List<String> released = PodImages.of(app.getSpec().getTemplate()).stream()
                 .filter(each -> image.isEmpty() || PodImages.path(each).equals(PodImages.path(image.get())))

@@ -102,8 +102,8 @@ public final class SimulatedCharts {
     }
 
     /**
-     * Installs the earlier version as revision 1, unless the cluster is left for the step's {@code install}. Objects from the
-     * user's manifests become part of that revision.
+     * Installs the earlier version as revision 1, unless the cluster is left for the step's {@code install}. Objects
+     * from the user's manifests become part of that revision.
      */
     void install(ApiServer server, ExpectedRelease release) {
         HelmChart chart = release.chart().orElseThrow();

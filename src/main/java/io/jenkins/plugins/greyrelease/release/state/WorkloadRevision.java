@@ -20,7 +20,8 @@ public record WorkloadRevision(HasMetadata object, long number, PodTemplateSpec 
     }
 
     /**
-     * Whether the workload is held, and ran this revision when the hold started. The workload's own template then does not
+     * Whether the workload is held, and ran this revision when the hold started. The workload's own template then does
+     * not
      * describe its pods. During the hand-over, the revision still has pods but no owner.
      */
     public boolean isOriginOf(HasMetadata workload) {
