@@ -23,6 +23,7 @@ import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.ReleasePhase;
 import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
 import io.jenkins.plugins.greyrelease.release.template.NewTemplate;
+import io.jenkins.plugins.greyrelease.release.version.RevisionHistory;
 import io.jenkins.plugins.greyrelease.runtime.Durations;
 import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.util.List;
@@ -189,14 +190,15 @@ record HeldApply(HeldCluster cluster) {
     /** Resuming, history and rollback identify a version by the app's pod template, so that template must change. */
     private RolloutAction capture() {
         HeldMember app = cluster.app();
-        if (app.has(app.oldTemplate()) && !cluster.journal().installs()) {
+        if (RevisionHistory.isSameVersion(app.template(), app.oldTemplate())
+                && !cluster.journal().installs()) {
             PodTemplateSpec marked =
                     NewTemplate.marked(app.template(), cluster.delegation().fingerprint());
             return new RolloutAction.Update<>(
                     app.strategy().kind(),
                     app.workload(),
                     WorkloadFields.withTemplate(app.workload(), marked),
-                    cluster.describe(false) + " did not change the pod template of " + app.named()
+                    cluster.describe(false) + " did not change the pod spec of " + app.named()
                             + ". Its pods are still replaced, so that the checks cover any other changes",
                     true,
                     cluster.journal().helmPlan().isPresent() ? ReleaseEvent.Kind.WROTE : ReleaseEvent.Kind.WARNING);

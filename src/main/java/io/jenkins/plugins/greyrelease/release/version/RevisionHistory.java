@@ -45,8 +45,7 @@ public record RevisionHistory(String cluster, Revision now, List<Revision> befor
          * version of the app's other objects. So does a chart's annotation such as {@code checksum/config}.
          */
         boolean hasPodsOf(PodTemplateSpec other) {
-            return TemplateHash.same(withoutMetadata(template), withoutMetadata(other))
-                    && checksums(template).equals(checksums(other));
+            return isSameVersion(template, other);
         }
 
         private static Map<String, String> checksums(PodTemplateSpec template) {
@@ -126,5 +125,11 @@ public record RevisionHistory(String cluster, Revision now, List<Revision> befor
         return before.stream()
                 .map(each -> each.number() + " (" + String.join(", ", PodImages.of(each.template())) + ")")
                 .collect(Collectors.joining("; "));
+    }
+
+    /** Whether a rollback treats the change from one template to the other as a restart, and so skips it. */
+    public static boolean isSameVersion(PodTemplateSpec one, PodTemplateSpec other) {
+        return TemplateHash.same(Revision.withoutMetadata(one), Revision.withoutMetadata(other))
+                && Revision.checksums(one).equals(Revision.checksums(other));
     }
 }

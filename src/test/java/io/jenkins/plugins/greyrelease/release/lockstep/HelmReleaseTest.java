@@ -321,4 +321,13 @@ class HelmReleaseTest {
         held.assertRuns(A, "v1");
         assertThat(shop.state(A)).containsKey("configmap/settings-1");
     }
+
+    @Test
+    void releaseThatOnlyRelabelsTheAppCountsAsAVersion() {
+        held.install().toVersion2().release();
+        held.replace(CART, "team: shop", "team: shop, chart: shop-3")
+                .replace("deployment/worker", ":v2", ":v3")
+                .release();
+        assertEnds(shop.run(rig.specs("cart", Rig.rest()).earlier()), Outcome.RELEASED);
+    }
 }

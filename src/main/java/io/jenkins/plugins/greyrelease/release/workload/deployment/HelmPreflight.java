@@ -21,9 +21,9 @@ import io.jenkins.plugins.greyrelease.release.objects.KeptObject;
 import io.jenkins.plugins.greyrelease.release.objects.ObjectChange;
 import io.jenkins.plugins.greyrelease.release.objects.ObjectPlanner;
 import io.jenkins.plugins.greyrelease.release.preflight.ChartChanges;
-import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.release.template.NewTemplate;
+import io.jenkins.plugins.greyrelease.release.version.RevisionHistory;
 import io.jenkins.plugins.greyrelease.release.workload.PreflightResult;
 import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.util.ArrayList;
@@ -150,8 +150,8 @@ record HelmPreflight(HeldPreflight held) {
         return installs
                 ? install(own, compared, delegation.apply(predicted))
                 : check(
-                        TemplateHash.same(predicted, running)
-                                ? NewTemplate.marked(running, change.fingerprint())
+                        RevisionHistory.isSameVersion(predicted, running)
+                                ? NewTemplate.marked(predicted, change.fingerprint())
                                 : predicted,
                         compared,
                         delegation);

@@ -13,9 +13,9 @@ import io.jenkins.plugins.greyrelease.release.objects.ObjectPlanner;
 import io.jenkins.plugins.greyrelease.release.preflight.ManifestRules;
 import io.jenkins.plugins.greyrelease.release.preflight.ObjectRules;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
-import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.release.template.NewTemplate;
+import io.jenkins.plugins.greyrelease.release.version.RevisionHistory;
 import io.jenkins.plugins.greyrelease.release.workload.PreflightResult;
 import io.jenkins.plugins.greyrelease.release.workload.deployment.DeclaredObjects.Declared;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
@@ -38,7 +38,7 @@ record ManifestsPreflight(Preflight app, MemberPreflight members, Change.Apply a
      */
     static PodTemplateSpec asNewRevision(PodTemplateSpec wanted, Deployment stable, Change change) {
         if (!(change instanceof Change.Apply set)
-                || !TemplateHash.same(wanted, stable.getSpec().getTemplate())) {
+                || !RevisionHistory.isSameVersion(wanted, stable.getSpec().getTemplate())) {
             return wanted;
         }
         return NewTemplate.marked(wanted, set.manifests().hash());
