@@ -2,6 +2,7 @@ package io.jenkins.plugins.greyrelease.release.cluster;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.jenkins.plugins.greyrelease.deploy.HelmChart;
 import io.jenkins.plugins.greyrelease.kube.KubeException;
 import io.jenkins.plugins.greyrelease.kube.KubeException.Reason;
 import io.jenkins.plugins.greyrelease.release.Configuration;
@@ -28,6 +29,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -207,14 +209,6 @@ public final class ClusterRollout {
     /** Describes the command that a user must still run to complete a rollback, or returns an empty string. */
     public String stillNeeded() {
         return commands.stillNeeded();
-    }
-
-    /** Cleans up after Helm when the release has ended in all clusters. Returns a warning if that fails. */
-    public CompletableFuture<Optional<String>> sweepKeptObjects() {
-        return context.journal()
-                .flatMap(Journal::helmPlan)
-                .map(new KeptObjectSweep(process, context.cluster(), spec, release)::run)
-                .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()));
     }
 
     private void closeReconciler() {
@@ -421,9 +415,26 @@ public final class ClusterRollout {
     }
 
     /** Ends the release in this cluster and gives up the Lease. */
-    public CompletableFuture<Void> end() {
+    public CompletableFuture<Void> end(Consumer<String> warn) {
         boolean hasJournal = acquired && !lease.lost() && reconciler != null && reconciler.hasJournal();
+        boolean usesHelm = context.journal().flatMap(Journal::helmPlan).isPresent()
+                || spec.clusters().contains(context.name())
+                        && spec.change().in(context.name()) instanceof ReleaseSpec.Change.Delegated delegated
+                        && delegated.tool() instanceof HelmChart;
         detach();
+        return usesHelm && !context.isUnreachable()
+                ? new KeptObjectSweep(process, context.cluster(), spec, release)
+                        .run()
+                        .thenComposeAsync(
+                                warning -> {
+                                    warning.ifPresent(warn);
+                                    return sweepJournals(hasJournal);
+                                },
+                                serial)
+                : sweepJournals(hasJournal);
+    }
+
+    private CompletableFuture<Void> sweepJournals(boolean hasJournal) {
         return hasJournal
                 ? new JournalSweep(process.strategy(), context.cluster(), spec)
                         .run()

@@ -2,14 +2,18 @@ package io.jenkins.plugins.greyrelease.release.cluster;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.jenkins.plugins.greyrelease.deploy.HelmHistory;
 import io.jenkins.plugins.greyrelease.kube.Cluster;
 import io.jenkins.plugins.greyrelease.kube.DeleteOptions;
+import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.KubeException;
+import io.jenkins.plugins.greyrelease.kube.Selector;
 import io.jenkins.plugins.greyrelease.kube.WriteOptions;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.objects.AppliedBy;
 import io.jenkins.plugins.greyrelease.release.objects.HelmPlan;
+import io.jenkins.plugins.greyrelease.release.objects.Journal;
 import io.jenkins.plugins.greyrelease.release.objects.KeptObject;
 import io.jenkins.plugins.greyrelease.release.preflight.ProcessContext;
 import io.jenkins.plugins.greyrelease.release.state.KubeCalls;
@@ -19,6 +23,8 @@ import io.jenkins.plugins.greyrelease.runtime.Causes;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
 import io.jenkins.plugins.greyrelease.runtime.Retry;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -28,8 +34,12 @@ import java.util.concurrent.CompletableFuture;
  */
 record KeptObjectSweep(ProcessContext process, Cluster cluster, ReleaseSpec spec, String release) {
 
-    /** Returns a warning if objects might remain. The future never fails. */
-    CompletableFuture<Optional<String>> run(HelmPlan plan) {
+    /**
+     * Sweeps for this release first, and then for earlier ones, whose processes can have died before their sweep.
+     *
+     * @return a warning if objects might remain. The future never fails
+     */
+    CompletableFuture<Optional<String>> run() {
         Retry retry = new Retry(
                 process.scheduler(),
                 10,
@@ -37,11 +47,29 @@ record KeptObjectSweep(ProcessContext process, Cluster cluster, ReleaseSpec spec
                 cause -> cause instanceof KubeException kube
                         && (kube.passing() || kube.reason() == KubeException.Reason.CONFLICT)
                         && kube.reason() != KubeException.Reason.UNREACHABLE);
-        return Futures.inOrder(plan.kept(), object -> retry.call(() -> sweep(plan, object)))
+        return retry.call(() -> cluster.list(
+                        Kind.SECRET, spec.namespace(), Selector.of(Map.of(ReleaseLabels.JOURNAL, spec.app()))))
+                .thenCompose(journals -> Futures.inOrder(
+                        journals.items().stream()
+                                .sorted(Comparator.comparing(
+                                        secret -> !releaseOf(secret).equals(release)))
+                                .toList(),
+                        secret -> Journal.read(secret)
+                                .flatMap(Journal::helmPlan)
+                                .map(plan -> Futures.inOrder(
+                                        plan.kept(),
+                                        object -> retry.call(
+                                                () -> new KeptObjectSweep(process, cluster, spec, releaseOf(secret))
+                                                        .sweep(plan, object))))
+                                .orElseGet(() -> CompletableFuture.completedFuture(null))))
                 .handle((done, failure) -> Optional.ofNullable(failure)
                         .map(error -> "cannot clean up the objects that have the annotation " + ReleaseLabels.KEPT
-                                + " (" + Causes.describe(error) + "). Delete those that 'helm get manifest "
-                                + plan.release() + "' does not list"));
+                                + " (" + Causes.describe(error)
+                                + "). Delete those that 'helm get manifest' does not list"));
+    }
+
+    private static String releaseOf(Secret journal) {
+        return journal.getMetadata().getName().replaceFirst(".*-", "");
     }
 
     /** The object is read first, so that its resourceVersion guards against a later upgrade that adopts it. */

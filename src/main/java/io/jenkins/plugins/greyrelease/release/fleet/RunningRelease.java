@@ -497,9 +497,7 @@ final class RunningRelease {
     }
 
     private CompletableFuture<Void> end(ClusterRollout rollout) {
-        return rollout.end()
-                .thenCompose(done -> rollout.sweepKeptObjects())
-                .thenAccept(warning -> warning.ifPresent(text -> parts.serial().execute(() -> parts.publisher()
-                        .publishText(Kind.WARNING, rollout.context().name(), 0, text))));
+        return rollout.end(text ->
+                parts.publisher().publishText(Kind.WARNING, rollout.context().name(), 0, text));
     }
 }

@@ -289,7 +289,11 @@ class HeldPropertiesTest {
                     result.clusters().stream().anyMatch(each -> each.cluster().equals(cluster) && each.open());
             if (held.tool == DeployTool.Type.HELM && held.hasAgent) {
                 assertThat(isOpen).isFalse();
-                held.assertEqualsHelm(cluster);
+                // If a process dies before its sweep, the sweep waits for the next release that starts in the cluster.
+                boolean isSwept = !hasCrashed
+                        || result.clusters().stream()
+                                .anyMatch(each -> each.cluster().equals(cluster));
+                held.assertEqualsHelm(cluster, isSwept);
             } else if (held.tool == DeployTool.Type.HELM && !hasCrashed) {
                 assertThat(isOpen).isEqualTo(held.commands.contains(cluster + " apply"));
             }

@@ -238,16 +238,25 @@ final class HeldRig implements Deployer {
 
     /** Asserts that the cluster has exactly the objects of Helm's newest revision, and that this revision is deployed. */
     void assertEqualsHelm(String cluster) {
+        assertEqualsHelm(cluster, true);
+    }
+
+    /** @param isSwept false to tolerate objects that the release still protects from deletion */
+    void assertEqualsHelm(String cluster, boolean isSwept) {
         HelmHistory.Entry latest = helm(cluster).history().latest().orElseThrow();
         assertThat(latest.status()).as(rig::tail).isEqualTo("deployed");
         List<HasMetadata> objects = latest.content().objects();
         Map<String, String> state = shop.state(cluster);
         state.keySet().removeIf(name -> name.contains("neighbour") || name.contains("sh.helm"));
+        state.entrySet()
+                .removeIf(each -> !isSwept
+                        && each.getValue().contains(ReleaseLabels.KEPT)
+                        && objects.stream().map(Workloads::named).noneMatch(each.getKey()::equals));
         assertThat(state.keySet())
                 .as(rig::tail)
                 .containsExactlyInAnyOrderElementsOf(
                         objects.stream().map(Workloads::named).toList());
-        assertThat(state.values()).noneMatch(text -> text.contains("resource-policy"));
+        assertThat(state.values()).noneMatch(text -> isSwept && text.contains("resource-policy"));
         for (HasMetadata object : objects) {
             ObjectNode file = ObjectContent.of(object);
             HasMetadata live = rig.servers.get(cluster).get(ObjectKinds.kindOf(file), Rig.NS, ObjectContent.name(file));

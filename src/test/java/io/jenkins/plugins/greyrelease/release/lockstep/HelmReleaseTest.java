@@ -18,6 +18,8 @@ import io.jenkins.plugins.greyrelease.release.ReleaseResult;
 import io.jenkins.plugins.greyrelease.release.ReleaseResult.Outcome;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.Rig;
+import io.jenkins.plugins.greyrelease.simulator.fault.ControllerProcess;
+import io.jenkins.plugins.greyrelease.simulator.fault.ControllerProcess.CrashPoint;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -329,5 +331,14 @@ class HelmReleaseTest {
                 .replace("deployment/worker", ":v2", ":v3")
                 .release();
         assertEnds(shop.run(rig.specs("cart", Rig.rest()).earlier()), Outcome.RELEASED);
+    }
+
+    @Test
+    void rerunDeletesTheObjectsThatACrashedProcessHadKept() {
+        ControllerProcess process = new ControllerProcess();
+        process.dieAt(call -> call.describe().startsWith("delete configmap/settings-1"), 1, CrashPoint.BEFORE);
+        assertEnds(
+                rig.runWithRecovery(process, held.install().toVersion2().specs().build()), Outcome.RELEASED);
+        assertThat(process.alive()).isFalse();
     }
 }
