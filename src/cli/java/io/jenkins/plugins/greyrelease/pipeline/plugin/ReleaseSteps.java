@@ -9,6 +9,7 @@ import io.jenkins.plugins.greyrelease.step.approval.ManualApprovalArgs;
 import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
 import io.jenkins.plugins.greyrelease.step.release.ReleaseRequest;
 import io.jenkins.plugins.greyrelease.step.release.ReleaseRun;
+import io.jenkins.plugins.greyrelease.step.release.ToolArgument;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -44,6 +45,7 @@ final class ReleaseSteps {
         @Override
         void start(StepContext context, Map<String, Object> given, StepHost host) {
             context.checksNothing();
+            ToolArgument.checkPipeline(step, given);
             ReleaseRequest request = ReleaseRequest.of(step, UnknownFiles.replaced(context, step, given));
             host.beforeRequest(request);
             request.run(host, host.hasBlock())

@@ -12,6 +12,7 @@ import io.jenkins.plugins.greyrelease.jenkins.config.StepTexts;
 import io.jenkins.plugins.greyrelease.jenkins.reader.Language;
 import io.jenkins.plugins.greyrelease.step.Parameter;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
+import io.jenkins.plugins.greyrelease.step.release.ToolArgument;
 import jakarta.servlet.ServletException;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
@@ -173,7 +174,7 @@ public abstract class GreyStepDescriptor extends StepDescriptor implements Custo
     /** Converts the form input to the values that a Jenkinsfile would have. */
     @Override
     public final Step newInstance(StaplerRequest2 req, JSONObject formData) throws FormException {
-        return step(FormValues.arguments(spec, formData::opt));
+        return step(ToolArgument.forPipeline(FormValues.arguments(spec, formData::opt)));
     }
 
     /**

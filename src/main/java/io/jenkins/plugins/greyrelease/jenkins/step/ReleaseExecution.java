@@ -17,6 +17,7 @@ import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
 import io.jenkins.plugins.greyrelease.step.release.ReleaseRequest;
 import io.jenkins.plugins.greyrelease.step.release.ReleaseRun;
+import io.jenkins.plugins.greyrelease.step.release.ToolArgument;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -55,6 +56,10 @@ final class ReleaseExecution extends StepExecution {
         Map<String, Object> arguments =
                 JobDefaults.under(context.get(Run.class).getParent(), step.spec(), step.arguments());
         GreyStep.requireBlock(step.spec(), context.hasBody());
+        GreyStep.read(step.arguments(), given -> {
+            ToolArgument.checkPipeline(step.spec(), given);
+            return given;
+        });
         return of(step.spec(), arguments, context);
     }
 

@@ -40,16 +40,22 @@ final class KeyedArgument {
         require(keys.get(0));
     }
 
-    /** A semicolon separates keys only if a key follows it, so that it can also separate shell commands. */
     private void parse(String text, List<String> keys) {
-        String key = "[a-z][^\\s=;]*=";
-        boolean hasKey = text.matches("(?s)" + key + ".*");
-        for (String part : (hasKey ? text : keys.get(0) + "=" + text).split(";\\s*(?=" + key + "|$)")) {
-            String[] pair = part.split("=", 2);
-            if (given.put(pair[0], pair[1].strip()) != null) {
-                bad(pair[0], "occurs more than once");
+        for (Map.Entry<String, String> entry : entries(text, keys.get(0))) {
+            if (given.put(entry.getKey(), entry.getValue()) != null) {
+                bad(entry.getKey(), "occurs more than once");
             }
         }
+    }
+
+    /** A semicolon separates keys only if a key follows it, so that it can also separate shell commands. */
+    static List<Map.Entry<String, String>> entries(String text, String firstKey) {
+        String key = "[a-z][^\\s=;]*=";
+        return Stream.of((text.matches("(?s)" + key + ".*") ? text : firstKey + "=" + text)
+                        .split(";\\s*(?=" + key + "|$)"))
+                .map(part -> part.split("=", 2))
+                .map(pair -> Map.entry(pair[0], pair[1].strip()))
+                .toList();
     }
 
     void require(String key) {

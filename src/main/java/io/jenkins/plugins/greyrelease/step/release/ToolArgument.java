@@ -3,9 +3,12 @@ package io.jenkins.plugins.greyrelease.step.release;
 import io.jenkins.plugins.greyrelease.deploy.DeployScripts;
 import io.jenkins.plugins.greyrelease.deploy.DeployTool;
 import io.jenkins.plugins.greyrelease.deploy.HelmChart;
+import io.jenkins.plugins.greyrelease.plan.Problems;
 import io.jenkins.plugins.greyrelease.runtime.NamePatterns;
 import io.jenkins.plugins.greyrelease.step.ArgumentReader;
 import io.jenkins.plugins.greyrelease.step.Parameter;
+import io.jenkins.plugins.greyrelease.step.StepSpec;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,8 +37,38 @@ public record ToolArgument(DeployTool tool, boolean acceptsSharedConfig, boolean
     /** Whether {@code gitops} holds commands instead of a single word. */
     static boolean commits(ArgumentReader reader) {
         Object value = reader.value(GITOPS);
-        return reader.accepts(GITOPS)
-                && (value instanceof Map || String.valueOf(value).contains("="));
+        return reader.accepts(GITOPS) && (value instanceof Map || isCommandText(value));
+    }
+
+    private static boolean isCommandText(Object value) {
+        return value instanceof CharSequence text && !text.toString().strip().matches("\\w*");
+    }
+
+    /**
+     * Rejects {@code gitops} commands that a Jenkinsfile passes as a string. A pipeline can take the word
+     * {@code handled} from a build parameter, and the user who fills in that parameter must not be able to run commands.
+     */
+    public static void checkPipeline(StepSpec step, Map<String, Object> given) {
+        Problems problems = new Problems();
+        if (step.parameters().contains(GITOPS) && isCommandText(given.get(GITOPS.name()))) {
+            problems.bad(
+                    GITOPS.name(),
+                    null,
+                    "must be 'refuse', 'handled', or a map such as [apply: './commit.sh', undo: './commit.sh']");
+        }
+        problems.throwIfAny(step.name());
+    }
+
+    /** Converts the input of a form to arguments that {@link #checkPipeline} accepts. */
+    public static Map<String, Object> forPipeline(Map<String, Object> form) {
+        Map<String, Object> arguments = new LinkedHashMap<>(form);
+        if (isCommandText(form.get(GITOPS.name()))) {
+            Map<String, String> commands = new LinkedHashMap<>();
+            KeyedArgument.entries(form.get(GITOPS.name()).toString().strip(), "apply")
+                    .forEach(each -> commands.put(each.getKey(), each.getValue()));
+            arguments.put(GITOPS.name(), commands);
+        }
+        return arguments;
     }
 
     static boolean isGiven(ArgumentReader reader) {

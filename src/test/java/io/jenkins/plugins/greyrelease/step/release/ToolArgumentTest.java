@@ -90,4 +90,13 @@ class ToolArgumentTest {
                 .hasMessageContaining(problem)
                 .hasMessageNotContaining("hunter2");
     }
+
+    @Test
+    void pipelineAcceptsGitopsCommandsOnlyAsAMap() {
+        Map<String, Object> text = Map.of("gitops", "apply=a; undo=b");
+        assertThatThrownBy(() -> ToolArgument.checkPipeline(CanaryBatchArgs.SPEC, text))
+                .hasMessageContaining("or a map");
+        assertThat(ToolArgument.forPipeline(text)).containsEntry("gitops", Map.of("apply", "a", "undo", "b"));
+        assertThatThrownBy(() -> read(Map.of("gitops", "./commit.sh hunter2"))).hasMessageNotContaining("hunter2");
+    }
 }
