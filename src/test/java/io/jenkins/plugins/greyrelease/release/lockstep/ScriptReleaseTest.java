@@ -129,4 +129,13 @@ class ScriptReleaseTest {
         assertRolledBack(held, held.rig.end(release), "an operator");
         assertThat(held.shop.podsCreated).isEmpty();
     }
+
+    @Test
+    void rollbackStepRejectsAVersionFromGit() {
+        HeldRig held = shop(DeployTool.Type.GITOPS);
+        held.release();
+        assertThat(held.shop.run(held.rig.specs("cart", Rig.rest()).earlier()).reason())
+                .contains("the running version came from Git");
+        held.assertRuns(A, "v2");
+    }
 }

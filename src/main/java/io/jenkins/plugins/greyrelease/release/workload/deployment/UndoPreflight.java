@@ -47,34 +47,13 @@ record UndoPreflight(Preflight app, MemberPreflight members, PreflightObjects ob
                 .findFirst()
                 .orElse(Long.MAX_VALUE);
         return Journal.history(app.member().cluster(), objects.stable())
-                .thenCompose(history -> {
-                    List<Journal> newer = history.values().stream()
-                            .takeWhile(each -> each.fromRevision() >= target)
-                            .toList();
-                    if (history.isEmpty() || target == Long.MAX_VALUE) {
-                        return CompletableFuture.completedFuture(
-                                podsOnly(ready, "their state in that version is not known"));
-                    }
-                    if (newer.isEmpty()) {
-                        return CompletableFuture.completedFuture(ManagingTool.of(objects.stable())
-                                .map(tool -> podsOnly(ready, tool.title() + " has changed them outside a release"))
-                                .orElse(ready));
-                    }
-                    Journal oldest = newer.get(newer.size() - 1);
-                    boolean isCut = newer.size() == history.size()
-                            && oldest.fromRevision() > target
-                            && oldest.workload().previous().isPresent();
-                    List<String> warnings = isCut
-                            ? List.of("the other objects of the manifests are restored only to revision "
-                                    + oldest.fromRevision() + ", because their earlier state is no longer saved")
-                            : List.of();
-                    return members.missingPermissions(
-                                    newer.stream().flatMap(JournalUndo::changes).toList())
-                            .thenCompose(missing -> missing.isEmpty()
-                                    ? restore(ready.with(Optional.empty(), warnings), newer)
-                                    : CompletableFuture.completedFuture(podsOnly(ready, String.join("; ", missing))));
-                })
-                .<PreflightResult>thenApply(result -> result)
+                .<PreflightResult>thenCompose(history -> followsGit(history)
+                        ? CompletableFuture.completedFuture(
+                                app.refused(
+                                        Optional.of(objects.stable()),
+                                        List.of(
+                                                "the running version came from Git, so the GitOps controller would revert a rollback. Release the previous image with the commands of 'gitops'")))
+                        : extend(ready, target, history).thenApply(PreflightResult.class::cast))
                 .exceptionally(failure -> {
                     KubeException cause = KubeCalls.cause(app.member().name(), "read the saved objects", failure);
                     if (cause.passing()) {
@@ -82,6 +61,44 @@ record UndoPreflight(Preflight app, MemberPreflight members, PreflightObjects ob
                     }
                     return podsOnly(ready, cause.getMessage());
                 });
+    }
+
+    /** Some GitOps controllers leave no mark on the Deployment. */
+    private boolean followsGit(Map<String, Journal> history) {
+        return history.values().stream()
+                .limit(1)
+                .flatMap(each -> each.delegated().stream())
+                .anyMatch(each -> each.followsGit()
+                        && TemplateHash.same(
+                                each.newTemplate(), objects.stable().getSpec().getTemplate()));
+    }
+
+    private CompletableFuture<PreflightResult.Ready> extend(
+            PreflightResult.Ready ready, long target, Map<String, Journal> history) {
+        List<Journal> newer = history.values().stream()
+                .takeWhile(each -> each.fromRevision() >= target)
+                .toList();
+        if (history.isEmpty() || target == Long.MAX_VALUE) {
+            return CompletableFuture.completedFuture(podsOnly(ready, "their state in that version is not known"));
+        }
+        if (newer.isEmpty()) {
+            return CompletableFuture.completedFuture(ManagingTool.of(objects.stable())
+                    .map(tool -> podsOnly(ready, tool.title() + " has changed them outside a release"))
+                    .orElse(ready));
+        }
+        Journal oldest = newer.get(newer.size() - 1);
+        boolean isCut = newer.size() == history.size()
+                && oldest.fromRevision() > target
+                && oldest.workload().previous().isPresent();
+        List<String> warnings = isCut
+                ? List.of("the other objects of the manifests are restored only to revision " + oldest.fromRevision()
+                        + ", because their earlier state is no longer saved")
+                : List.of();
+        return members.missingPermissions(
+                        newer.stream().flatMap(JournalUndo::changes).toList())
+                .thenCompose(missing -> missing.isEmpty()
+                        ? restore(ready.with(Optional.empty(), warnings), newer)
+                        : CompletableFuture.completedFuture(podsOnly(ready, String.join("; ", missing))));
     }
 
     private static PreflightResult.Ready podsOnly(PreflightResult.Ready ready, String reason) {
