@@ -92,7 +92,7 @@ public final class ProgramDeployer implements Deployer {
                     if (exit.code().getAsInt() != 0) {
                         throw DeployException.failed(
                                 "it exited with code " + exit.code().getAsInt() + ". Its output is in the log."
-                                        + " Note that 'kubectl rollout undo' and 'kubectl rollout restart' fail on the paused Deployments");
+                                        + " If it calls 'kubectl rollout undo' or 'kubectl rollout restart', remove that line, because the Deployments are paused");
                     }
                 });
     }

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.jenkins.plugins.greyrelease.deploy.DeployException;
 import io.jenkins.plugins.greyrelease.deploy.HelmHistory;
+import io.jenkins.plugins.greyrelease.deploy.HelmOwnership;
 import io.jenkins.plugins.greyrelease.deploy.HelmRevision;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.KubeException;
@@ -108,12 +109,7 @@ public record SimulatedHelm(ApiServer server, String namespace, String release) 
         for (HasMetadata object : after.stream()
                 .sorted(Comparator.comparing(ManifestSet::isWorkload))
                 .toList()) {
-            ObjectNode file = ObjectContent.of(object);
-            file.withObject("/metadata/labels").put("app.kubernetes.io/managed-by", "Helm");
-            file.withObject("/metadata/annotations")
-                    .put("meta.helm.sh/release-name", release)
-                    .put("meta.helm.sh/release-namespace", namespace);
-            objects.apply(changes.previous(object), file);
+            objects.apply(changes.previous(object), HelmOwnership.of(ObjectContent.of(object), release, namespace));
         }
         changes.dropped().forEach(object -> objects.find(ObjectContent.of(object))
                 .filter(live -> !KeptObject.hasPolicy(live))

@@ -109,7 +109,8 @@ public final class ClusterRollout {
                 process.scheduler(),
                 serial,
                 () -> Optional.ofNullable(reconciler).ifPresent(RolloutReconciler::onToolEnded),
-                inbox.runsAnyTool());
+                inbox.runsAnyTool(),
+                text -> listener.log(ReleaseEvent.Kind.WARNING, text));
     }
 
     /**

@@ -10,6 +10,7 @@ import io.jenkins.plugins.greyrelease.release.objects.Journal;
 import io.jenkins.plugins.greyrelease.release.snapshot.RolloutView;
 import io.jenkins.plugins.greyrelease.release.state.RolloutSettings;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
+import io.jenkins.plugins.greyrelease.runtime.Durations;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import java.time.Duration;
@@ -19,6 +20,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -32,6 +34,7 @@ final class CommandRunner {
     private final Scheduler scheduler;
     private final Executor serial;
     private final Runnable onEnd;
+    private final Consumer<String> warn;
     private final BooleanSupplier isAnyRunning;
     private final Set<CommandState> started = new HashSet<>();
     private CommandState.Progress progress = CommandState.Progress.LOST;
@@ -46,7 +49,14 @@ final class CommandRunner {
     private volatile String stillNeeded = "";
 
     /** @param isAnyRunning whether a command runs for any cluster of the release */
-    CommandRunner(ToolCalls calls, Scheduler scheduler, Executor serial, Runnable onEnd, BooleanSupplier isAnyRunning) {
+    CommandRunner(
+            ToolCalls calls,
+            Scheduler scheduler,
+            Executor serial,
+            Runnable onEnd,
+            BooleanSupplier isAnyRunning,
+            Consumer<String> warn) {
+        this.warn = warn;
         this.calls = calls;
         this.scheduler = scheduler;
         this.serial = serial;
@@ -73,6 +83,14 @@ final class CommandRunner {
         if (!now.equals(observed)) {
             observed = now;
             since = scheduler.elapsed();
+            if (isLabelledRunning && progress == CommandState.Progress.LOST) {
+                Delegation delegation = journal.delegated().orElseThrow();
+                warn.accept(delegation.describe(
+                                label.orElseThrow().undoes(), view.settings().namespace()) + " was interrupted"
+                        + (failure.isEmpty() ? "" : " (" + failure + ")")
+                        + ". If it might still be running, the release waits for its timeout of "
+                        + Durations.brief(delegation.timeout()));
+            }
         }
         return new CommandResult(
                 progress,
@@ -96,8 +114,7 @@ final class CommandRunner {
                 }));
     }
 
-    private static String stillNeeded(
-            CommandState state, RolloutSettings settings, Journal journal, ObjectsSnapshot read) {
+    private String stillNeeded(CommandState state, RolloutSettings settings, Journal journal, ObjectsSnapshot read) {
         Delegation delegation = journal.delegated().orElseThrow();
         boolean isUndone = journal.helmPlan()
                 .flatMap(plan -> read.helm().map(history -> plan.state(history, settings.release())))
@@ -109,15 +126,15 @@ final class CommandRunner {
                 || !state.undoes() && !delegation.restores()) {
             return "";
         }
+        boolean wasSkipped = state.progress() == CommandState.Progress.SKIPPED;
         return "the pods were rolled back, but the other objects were not. "
-                + (state.progress() == CommandState.Progress.SKIPPED
-                        ? "To discard another client's changes too, run "
-                        : "Run ")
-                + delegation.describe(state.undoes(), settings.namespace())
                 + journal.helmPlan()
-                        .map(plan ->
-                                state.progress() == CommandState.Progress.SKIPPED ? plan.foreignRollbackAdvice() : "")
-                        .orElse(", or deploy the old version");
+                        .map(plan -> (wasSkipped ? "To discard another client's changes too, run '" : "Run '")
+                                + plan.rollbackCommand(state.undoes(), settings.namespace()) + " --kube-context "
+                                + (plan.kubeContext().isEmpty()
+                                        ? calls.cluster().name()
+                                        : plan.kubeContext()) + "'" + (wasSkipped ? plan.foreignRollbackAdvice() : ""))
+                        .orElse("Apply the old version with your own command");
     }
 
     /** Whether a command is running, or was interrupted and might still be running. */

@@ -107,7 +107,7 @@ record ToolCalls(Deployer deployer, Cluster cluster, Supplier<ReleaseSpec.Change
         ReleaseSpec.Change.Delegated delegated = delegated();
         if (!(delegated.tool() instanceof DeployScripts scripts)
                 || undoes && scripts.undo().isEmpty()) {
-            throw DeployException.failed("the step has no such command");
+            throw DeployException.failed("the key \"undo\" of 'deploy' is not set");
         }
         String image = undoes
                 ? PodImages.released(settings.app(), Optional.of(delegation.newTemplate()), delegation.oldTemplate())

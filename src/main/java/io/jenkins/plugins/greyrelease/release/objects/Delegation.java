@@ -56,8 +56,7 @@ public record Delegation(
     public String describe(boolean undoes, String namespace) {
         return helmPlan()
                 .map(plan -> undoes || restores()
-                        ? "'helm rollback " + plan.release() + " " + (undoes ? plan.fromRevision() : plan.toRevision())
-                                + " --namespace " + namespace + "'"
+                        ? "'" + plan.rollbackCommand(undoes, namespace) + "'"
                         : "'helm upgrade " + plan.release() + "'")
                 .orElse(undoes ? "the undo command" : "the apply command");
     }

@@ -103,4 +103,9 @@ public record HelmPlan(
     public List<KeptObject> kept() {
         return Stream.concat(dropped.stream(), created.stream()).toList();
     }
+
+    /** @param undoes true to undo this release, false to carry out a {@code rollback} step */
+    public String rollbackCommand(boolean undoes, String namespace) {
+        return "helm rollback " + release + " " + (undoes ? fromRevision : toRevision) + " --namespace " + namespace;
+    }
 }

@@ -20,7 +20,7 @@ public record ToolArgument(DeployTool tool, boolean acceptsSharedConfig, boolean
     static final Parameter<Object> HELM = Parameter.any("helm", "Helm chart")
             .help(
                     "Chart to release with one helm upgrade, as a map with the keys chart, release, version, repo, values, set, setString, reuseValues, kubeContext and timeout."
-                            + " Requires Helm and a kubeconfig on the machine that has the workspace. In a form or on the command line, write: chart=charts/cart; values=values-{cluster}.yaml; set.image.tag=2.0.");
+                            + " Requires Helm and a kubeconfig on the machine that has the workspace. In a form or on the command line, write: chart=charts/cart; values=values.yaml,values-{cluster}.yaml; set.image.tag=2.0.");
 
     static final Parameter<Object> DEPLOY = Parameter.any("deploy", "Deploy command")
             .help(

@@ -147,7 +147,10 @@ class HelmReleaseTest {
         held.install().toVersion2().atCheck(B, 3, false, () -> held.hasAgent = false);
         ReleaseResult result = held.release();
         assertThat(result.clusters())
-                .allMatch(each -> each.open() && each.reason().endsWith("Run 'helm rollback cart 1 --namespace shop'"));
+                .allMatch(each -> each.open()
+                        && each.reason()
+                                .endsWith("Run 'helm rollback cart 1 --namespace shop --kube-context " + each.cluster()
+                                        + "'"));
         assertThat(shop.state(A)).containsKey("configmap/settings-1");
         Map<String, Integer> pods = Map.copyOf(shop.podsCreated);
         List.of(A, B).forEach(cluster -> held.helm(cluster).rollback(1));
