@@ -18,9 +18,8 @@ import org.junit.jupiter.api.Test;
 
 /** Journals stay in the clusters, so their format and the hash of a set of manifests must never change. */
 class StoredJournalTest {
-    @Test
-    void aStoredJournalOpensCompletely() throws IOException {
-        byte[] json = Files.readAllBytes(Path.of("src/test/resources/stored/journal-v1.json"));
+    private static Journal openCompletely(String file) throws IOException {
+        byte[] json = Files.readAllBytes(Path.of("src/test/resources/stored", file));
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (OutputStream gzip = new GZIPOutputStream(bytes)) {
             gzip.write(json);
@@ -30,6 +29,19 @@ class StoredJournalTest {
                 .orElseThrow();
 
         assertThat(Json.readTree(Json.bytes(journal))).isEqualTo(Json.readTree(json));
+        return journal;
+    }
+
+    @Test
+    void aStoredJournalOfAChartOpensCompletely() throws IOException {
+        HelmPlan plan = openCompletely("journal-v1-helm.json").helmPlan().orElseThrow();
+        assertThat(plan.rollbackCommand(true, "shop")).isEqualTo("helm rollback cart 1 --namespace shop");
+        assertThat(plan.dropped()).containsExactly(new KeptObject("ConfigMap", "settings-1"));
+    }
+
+    @Test
+    void aStoredJournalOpensCompletely() throws IOException {
+        Journal journal = openCompletely("journal-v1.json");
         assertThat(JournalDiff.of(journal))
                 .contains(
                         "deployment/worker: + spec.containers.server.image: worker:v2",
