@@ -18,8 +18,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
- * Runs deploy tools against simulated clusters, in virtual time. A command that has started always runs to its end, like
- * a process on an agent whose controller has died.
+ * Runs deploy tools against simulated clusters, in virtual time. A command that has started always runs to its end,
+ * like a process on an agent whose controller has died.
  *
  * @param servers returns the API server for a cluster name
  * @param charts renders a chart

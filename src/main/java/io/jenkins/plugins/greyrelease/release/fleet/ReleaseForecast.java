@@ -84,7 +84,9 @@ public record ReleaseForecast(
                 Deployer.NONE);
     }
 
-    /** Queries clusters and registries. Never fails with a {@link io.jenkins.plugins.greyrelease.kube.KubeException}. */
+    /**
+     * Queries clusters and registries. Never fails with a {@link io.jenkins.plugins.greyrelease.kube.KubeException}.
+     */
     public static CompletableFuture<ReleaseForecast> of(ProcessContext process, ReleaseSpec spec) {
         Ids ids = process.ids();
         return new ReleaseStart(process, spec, ids.next(5), false).open().thenCompose(result -> {

@@ -30,7 +30,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Holds the workloads, runs the deploy tool, and reads the pod templates that it has applied. No pod is replaced yet. */
+/**
+ * Holds the workloads, runs the deploy tool, and reads the pod templates that it has applied. No pod is replaced yet.
+ */
 record HeldApply(HeldCluster cluster) {
 
     RolloutAction next() {
@@ -148,7 +150,9 @@ record HeldApply(HeldCluster cluster) {
                         cluster.describe(false) + " failed" + (cause.isEmpty() ? "" : ": " + cause)));
     }
 
-    /** A controller applies a commit object by object. A workload that is still unchanged at the timeout is left out. */
+    /**
+     * A controller applies a commit object by object. A workload that is still unchanged at the timeout is left out.
+     */
     private Optional<RolloutAction> awaitSync() {
         boolean isSynced = hasImage() && cluster.locked().noneMatch(each -> each.has(each.oldTemplate()));
         return cluster.delegation().followsGit()

@@ -17,8 +17,8 @@ public final class UrgentAction {
     private UrgentAction() {}
 
     /**
-     * Returns the most urgent action, or the first if all workloads have reached their goal. A rejected write comes after
-     * the other writes, so that one workload cannot block the rollback of the others.
+     * Returns the most urgent action, or the first if all workloads have reached their goal. A rejected write comes
+     * after the other writes, so that one workload cannot block the rollback of the others.
      */
     public static RolloutAction of(List<RolloutAction> all, Predicate<Write> rejected) {
         RolloutAction chosen = Collections.min(all, Comparator.comparingInt(each -> rank(each, rejected)));

@@ -3,7 +3,9 @@ package io.jenkins.plugins.greyrelease.release.state;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Locale;
 
-/** The values of the label {@link ReleaseLabels#HOLD}. A held workload replaces no pods when its pod template changes. */
+/**
+ * The values of the label {@link ReleaseLabels#HOLD}. A held workload replaces no pods when its pod template changes.
+ */
 public enum HoldState {
     /** The workload is not held. */
     NONE,

@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The arguments of {@code canaryBatch} that let another tool apply the new version: {@code helm}, {@code deploy} and {@code gitops}. */
+/**
+ * The arguments of {@code canaryBatch} that let another tool apply the new version: {@code helm}, {@code deploy} and
+ * {@code gitops}.
+ */
 public record ToolArgument(DeployTool tool, boolean acceptsSharedConfig, boolean installs) {
 
     static final Parameter<Object> HELM = Parameter.any("helm", "Helm chart")
@@ -46,7 +49,8 @@ public record ToolArgument(DeployTool tool, boolean acceptsSharedConfig, boolean
 
     /**
      * Rejects {@code gitops} commands that a Jenkinsfile passes as a string. A pipeline can take the word
-     * {@code handled} from a build parameter, and the user who fills in that parameter must not be able to run commands.
+     * {@code handled} from a build parameter, and the user who fills in that parameter must not be able to run
+     * commands.
      */
     public static void checkPipeline(StepSpec step, Map<String, Object> given) {
         Problems problems = new Problems();

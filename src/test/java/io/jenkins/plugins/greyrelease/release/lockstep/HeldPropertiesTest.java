@@ -40,7 +40,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Releases random changes through Helm, scripts and GitOps. Checks, pods, commands and agents fail, processes crash,
- * and controllers lag. In addition to the invariants of every release, including {@code HoldInvariant}, these must hold:
+ * and controllers lag. In addition to the invariants of every release, including {@code HoldInvariant}, these must
+ * hold:
  *
  * <ul>
  *   <li>Every cluster ends on one version of all Deployments, without a hold, and no new pod was started twice.

@@ -236,7 +236,9 @@ final class HeldRig implements Deployer {
                                 Workloads.label(rig.stable(cluster, "cart"), ReleaseLabels.RELEASE)));
     }
 
-    /** Asserts that the cluster has exactly the objects of Helm's newest revision, and that this revision is deployed. */
+    /**
+     * Asserts that the cluster has exactly the objects of Helm's newest revision, and that this revision is deployed.
+     */
     void assertEqualsHelm(String cluster) {
         assertEqualsHelm(cluster, true);
     }

@@ -266,8 +266,8 @@ final class HandOverDecision {
     }
 
     /**
-     * Temporarily detaches ("parks") the selected ReplicaSets of the stable Deployment. Also gives the canary's ReplicaSet the
-     * highest revision number.
+     * Temporarily detaches ("parks") the selected ReplicaSets of the stable Deployment. Also gives the canary's
+     * ReplicaSet the highest revision number.
      */
     static Optional<RolloutAction> park(DeploymentView view, Predicate<ReplicaSet> selected) {
         List<ReplicaSet> owned = view.oldPods().sets().stream()

@@ -82,7 +82,9 @@ public final class ReplicaSetWrites {
         return update(set, unparked(set), "restoring replicaset/" + name(set) + " to the revision history");
     }
 
-    /** Unparks a ReplicaSet while the canary exists. The same write sets the owner, so that the canary cannot adopt it. */
+    /**
+     * Unparks a ReplicaSet while the canary exists. The same write sets the owner, so that the canary cannot adopt it.
+     */
     static RolloutAction.Write reattach(ReplicaSet set, Deployment owner) {
         ReplicaSet running = ownedBy(unparked(set), owner)
                 .edit()

@@ -69,7 +69,10 @@ final class RolloutRecovery {
                         : withDelegation(context, Workloads.label(stable, ReleaseLabels.RELEASE)));
     }
 
-    /** Adds the journal if another tool applies the release. Without the permission to read it, pods can still roll back. */
+    /**
+     * Adds the journal if another tool applies the release. Without the permission to read it, pods can still roll
+     * back.
+     */
     private CompletableFuture<RolloutContext> withDelegation(RolloutContext context, String release) {
         return Futures.recover(
                         Journal.find(cluster, spec.namespace(), Journal.secretName(spec.app(), release)),
