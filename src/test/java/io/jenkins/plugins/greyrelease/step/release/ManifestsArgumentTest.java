@@ -62,9 +62,9 @@ class ManifestsArgumentTest {
         manifests=a config=b | Make the change in the manifests
         kustomize=a patch=b.yaml | Make the change in the manifests
         manifests=a container=b | is only valid with 'image'
-        image=a:1 sharedConfig=accept | is only valid with 'manifests' or 'kustomize'
+        image=a:1 sharedConfig=accept | is only valid with 'manifests', 'kustomize' or 'helm'
         manifests=a sharedConfig=copy | 'accept'
-        image=a:1 install=true | is only valid with 'manifests' or 'kustomize'
+        image=a:1 install=true | is only valid with 'manifests', 'kustomize' or 'helm'
         manifests=a install=true | requires 'clusters'
         """)
     void conflictingArgumentsAreRejected(String words, String problem) {
