@@ -110,6 +110,18 @@ class ManifestsRejectionsTest {
                         + advice);
     }
 
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void anotherAppIsNotSuggestedIfNoneCanBeReleased(boolean hasWorker) {
+        shop.install();
+        shop.files.replaceAll((name, yaml) -> yaml.replaceFirst("replicas: \\d", "strategy: {type: Recreate}"));
+        if (!hasWorker) {
+            shop.files.remove("deployment/worker");
+        }
+
+        assertRejected(shop.release(), "at the same time. Apply the manifests with kubectl instead");
+    }
+
     @Test
     void aServiceChangeWhoseRollbackWouldCutOffTheNewPodsIsRejected() {
         shop.put(service("cart", "port: 80, targetPort: 8080")).install();

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.release.workload.deployment;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
@@ -102,20 +103,29 @@ record ManifestsPreflight(Preflight app, MemberPreflight members, Change.Apply a
         return problems.isEmpty() ? checkDeployments(declared, all, warnings) : refused(declared.objects(), problems);
     }
 
+    private static boolean isRecreated(JsonNode deployment) {
+        return deployment.at("/spec/strategy/type").asText().equals("Recreate");
+    }
+
+    private String recreateProblem(Declared deployment) {
+        // The app's pods are replaced even if its template does not change. Only then does another app help.
+        boolean anotherAppHelps = deployment.template().isEmpty()
+                && apply.manifests().deployments().stream()
+                        .anyMatch(each -> !each.getMetadata().getName().equals(apply.app())
+                                && !isRecreated(ObjectContent.of(each)));
+        return "uses the Recreate strategy, so its old and new version cannot run at the same time. "
+                + (anotherAppHelps
+                        ? "Set 'app' to another Deployment of the manifests"
+                        : (deployment.template().isEmpty()
+                                        ? "Apply the manifests with kubectl instead"
+                                        : "Apply it separately first")
+                                + ". If both versions can run together, change its strategy to RollingUpdate in the manifests"
+                                + (deployment.planned().live().isPresent() ? " and in the cluster" : ""));
+    }
+
     private Optional<String> memberProblem(Declared deployment, ObjectRules rules) {
-        if (deployment
-                .planned()
-                .change()
-                .after()
-                .at("/spec/strategy/type")
-                .asText()
-                .equals("Recreate")) {
-            // The app's pods are replaced even if its template does not change. Only then does another app help.
-            return Optional.of(
-                    "uses the Recreate strategy, so its old and new version cannot run at the same time. "
-                            + (deployment.template().isEmpty()
-                                    ? "Set 'app' to another Deployment of the manifests"
-                                    : "Apply it separately first. If both versions can run together, change its strategy to RollingUpdate in the manifests and in the cluster"));
+        if (isRecreated(deployment.planned().change().after())) {
+            return Optional.of(recreateProblem(deployment));
         }
         // The Deployment's own preflight explains a lock.
         return deployment
