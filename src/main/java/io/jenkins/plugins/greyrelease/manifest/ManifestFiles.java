@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -31,24 +32,27 @@ public final class ManifestFiles {
     }
 
     /**
-     * Reads a file, or the manifest files that are directly in a directory.
+     * Reads files, and the manifest files that are directly in directories. The size limit applies to their total.
      *
-     * @param name the path as the user specified it
+     * @param names the paths as the user specified them
+     * @param locate returns the location of a path on this machine
      * @return the text of each file, by its path
      * @throws ManifestException listing the files that are missing, too large or not text
      */
-    public static SortedMap<String, String> read(String name, Path path) throws IOException {
-        ManifestFiles files = new ManifestFiles(name);
-        if (!Files.isDirectory(path)) {
-            files.add(name, path);
-            return files.finish();
-        }
-        try (Stream<Path> entries = Files.list(path)) {
-            for (Path entry : entries.sorted().toList()) {
-                String file = entry.toFile().getName();
-                if (INCLUDED.matcher(file).matches() && !Files.isDirectory(entry)) {
-                    files.add(files.child(file), entry);
+    public static SortedMap<String, String> read(List<String> names, Function<String, Path> locate) throws IOException {
+        ManifestFiles files = new ManifestFiles(String.join(", ", names));
+        for (String name : names) {
+            Path path = locate.apply(name);
+            if (Files.isDirectory(path)) {
+                try (Stream<Path> entries = Files.list(path)) {
+                    files.select(
+                                    name,
+                                    entries.filter(each -> !Files.isDirectory(each))
+                                            .map(each -> each.toFile().getName()))
+                            .forEach(file -> files.add(child(name, file), path.resolve(file)));
                 }
+            } else {
+                files.add(name, path);
             }
         }
         return files.finish();
@@ -61,16 +65,21 @@ public final class ManifestFiles {
      */
     public static SortedMap<String, String> ofDirectory(String name, Map<String, byte[]> content) {
         ManifestFiles files = new ManifestFiles(name);
-        content.forEach((file, bytes) -> {
-            if (INCLUDED.matcher(file).matches()) {
-                files.add(files.child(file), bytes);
-            }
-        });
+        files.select(name, content.keySet().stream()).forEach(file -> files.add(child(name, file), content.get(file)));
         return files.finish();
     }
 
-    private String child(String file) {
-        return name + (name.endsWith("/") ? "" : "/") + file;
+    private List<String> select(String directory, Stream<String> files) {
+        List<String> selected =
+                files.filter(INCLUDED.asMatchPredicate()).sorted().toList();
+        if (selected.isEmpty()) {
+            problems.add(directory + ": no .yaml, .yml or .json file in this directory. Subdirectories are not read");
+        }
+        return selected;
+    }
+
+    private static String child(String directory, String file) {
+        return directory + (directory.endsWith("/") ? "" : "/") + file;
     }
 
     private void add(String file, Path path) {
@@ -99,9 +108,6 @@ public final class ManifestFiles {
     }
 
     private SortedMap<String, String> finish() {
-        if (problems.isEmpty() && texts.isEmpty()) {
-            problems.add(name + ": no .yaml, .yml or .json file in this directory. Subdirectories are not read");
-        }
         if (!problems.isEmpty()) {
             throw new ManifestException(problems);
         }

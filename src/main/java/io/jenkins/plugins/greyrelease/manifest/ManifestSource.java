@@ -9,10 +9,24 @@ import java.util.TreeMap;
 /**
  * The place in a workspace from which a release reads all objects of an app.
  *
- * @param path the directory or file, as the user specified it
+ * @param paths the directories and files, as the user specified them. A kustomization has exactly one
  * @param namespace the default for objects without a namespace
  */
-public record ManifestSource(Format format, String path, String namespace) {
+public record ManifestSource(Format format, List<String> paths, String namespace) {
+
+    public ManifestSource {
+        paths = List.copyOf(paths);
+    }
+
+    public ManifestSource(Format format, String path, String namespace) {
+        this(format, List.of(path), namespace);
+    }
+
+    /** Returns the only path, or all paths separated by commas. Messages and stored releases use this name. */
+    public String path() {
+        return String.join(", ", paths);
+    }
+
     /** How the objects are obtained from the path. */
     public enum Format {
         /** The files are read as {@code kubectl apply -f} reads them. */
@@ -23,7 +37,10 @@ public record ManifestSource(Format format, String path, String namespace) {
 
     /** Returns the source of one cluster; see {@link ClusterPath}. */
     public ManifestSource in(String cluster) {
-        return new ManifestSource(format, ClusterPath.in(cluster, path), namespace);
+        return new ManifestSource(
+                format,
+                paths.stream().map(path -> ClusterPath.in(cluster, path)).toList(),
+                namespace);
     }
 
     public boolean isKustomization() {
@@ -47,11 +64,11 @@ public record ManifestSource(Format format, String path, String namespace) {
         new TreeMap<>(files).forEach(reader::read);
         List<HasMetadata> objects = new Manifests(reader.objects(), reader.others(), List.of()).all();
         if (problems.isEmpty() && objects.isEmpty()) {
-            problems.add(path + ": contains no Kubernetes objects");
+            problems.add(path() + ": contains no Kubernetes objects");
         }
         if (!problems.isEmpty()) {
             throw new ManifestException(problems);
         }
-        return new ManifestSet(path, objects);
+        return new ManifestSet(path(), objects);
     }
 }

@@ -61,6 +61,11 @@ public record Parameter<V>(
         return of(name, label, Type.TEXTS, List.of(), argument -> Optional.of(argument.texts()));
     }
 
+    /** Like {@link #texts}, but forms and options do not split a value at commas, which a path can contain. */
+    public static Parameter<List<String>> paths(String name, String label) {
+        return of(name, label, Type.PATHS, List.of(), argument -> Optional.of(argument.texts()));
+    }
+
     public static Parameter<Integer> integer(String name, String label, int min, int max) {
         return of(name, label, Type.INTEGER, min, argument -> argument.integer(min, max));
     }

@@ -94,6 +94,7 @@ public record StepSpec(
         AMOUNT("a number or a percentage"),
         /** A string or a list of strings. */
         TEXTS("a list of strings"),
+        PATHS("a string or a list of strings"),
         /** A list of counts, percentages and {@code 'rest'}. */
         BATCHES("a list of batch sizes"),
         /** A map or a string. Each parameter decides which of them it accepts. */

@@ -234,4 +234,32 @@ class ManifestsCommandsTest {
             assertThat(clusters.storedObjects("gd9-a")).contains("mailer");
         }
     }
+
+    @Test
+    void rehearsalReadsOnlyTheListedPaths() throws IOException {
+        String file = pipeline(release(
+                "manifests: ['deploy/gd9-a/settings.yaml', 'deploy/{cluster}/app.yaml'], image: '" + IMAGE + ":2'"));
+
+        assertThat(shell.rehearse(file)).as(shell.out() + shell.err()).isEqualTo(ExitCodes.OK);
+        assertThat(shell.out())
+                .contains("[nh-a] starting in this cluster: 3 pods")
+                .doesNotContain("orders-worker");
+    }
+
+    @Test
+    void repeatedOptionIsSavedAsAListAndASinglePathAsAString() throws IOException {
+        try (ServedClusters clusters = serve()) {
+            String plan = "plan --against live --app default/orders --batches 1,rest --out @/plan.json --image " + IMAGE
+                    + ":2 --manifests @/deploy/{cluster}";
+            assertThat(grey(plan)).as(shell.err()).isEqualTo(ExitCodes.OK);
+            assertThat(Files.readString(dir.resolve("plan.json"))).containsPattern("\"manifests\" ?: ?\"");
+
+            shell.file("a,b.yaml", "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: listed}");
+            assertThat(grey(plan + " --manifests @/a,b.yaml")).as(shell.err()).isEqualTo(ExitCodes.OK);
+            assertThat(grey("run --plan @/plan.json --no-check --yes"))
+                    .as(shell.err())
+                    .isEqualTo(ExitCodes.OK);
+            assertThat(clusters.storedObjects("gd9-a")).contains("listed", IMAGE + ":2");
+        }
+    }
 }

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -26,7 +27,7 @@ class ManifestSourceTest {
     private Path dir;
 
     private ManifestSet read() throws IOException {
-        return SOURCE.parse(ManifestFiles.read("deploy", dir));
+        return SOURCE.parse(ManifestFiles.read(List.of("deploy"), name -> dir));
     }
 
     @Test
@@ -93,7 +94,7 @@ class ManifestSourceTest {
 
     @Test
     void missingEmptyAndOversizedInputIsRejected() throws IOException {
-        assertThatThrownBy(() -> ManifestFiles.read("deploy", dir.resolve("none")))
+        assertThatThrownBy(() -> ManifestFiles.read(List.of("deploy"), name -> dir.resolve("none")))
                 .hasMessage("deploy: no such file or directory");
         assertThatThrownBy(this::read).hasMessageContaining("no .yaml, .yml or .json file");
         Files.writeString(dir.resolve("a.yaml"), "");
@@ -107,7 +108,8 @@ class ManifestSourceTest {
 
     @Test
     void storedSetHasTheSameHashAndNoSecretValues() throws IOException {
-        Map<String, String> files = new TreeMap<>(ManifestFiles.read("examples", Path.of("examples/fleet/manifests")));
+        Map<String, String> files =
+                new TreeMap<>(ManifestFiles.read(List.of("examples"), name -> Path.of("examples/fleet/manifests")));
         files.put(
                 "monitor.yaml",
                 MONITOR
@@ -124,5 +126,20 @@ class ManifestSourceTest {
         assertThat(stored.deployments()).hasSameSizeAs(set.deployments()).isNotEmpty();
         assertThat(stored.hasWithheldValues()).isTrue();
         assertThat(set.hasWithheldValues()).isFalse();
+    }
+
+    @Test
+    void eachListedPathMustHaveManifests() throws IOException {
+        Files.writeString(dir.resolve("a.yaml"), "");
+        Files.createDirectory(dir.resolve("empty"));
+        assertThatThrownBy(() -> ManifestFiles.read(List.of("a.yaml", "empty", "b.yaml"), dir::resolve))
+                .hasMessageContainingAll("empty: no .yaml", "b.yaml: no such file");
+    }
+
+    @Test
+    void sizeLimitAppliesToAllPathsTogether() throws IOException {
+        Path half = Files.writeString(dir.resolve("a.yaml"), "#".repeat(Manifests.MAX_BYTES / 2 + 1));
+        assertThatThrownBy(() -> ManifestFiles.read(List.of("a", "b"), name -> half))
+                .hasMessageContaining("a, b: the manifests exceed");
     }
 }

@@ -196,7 +196,7 @@ public class LiveHost implements StepEnvironment {
 
     @Override
     public CompletableFuture<ManifestSet> readManifests(ManifestSource source) {
-        return LocalManifests.readAsync(source, Path.of(source.path()), Map.of());
+        return LocalManifests.readAsync(source, Path::of, Map.of());
     }
 
     @Override

@@ -28,6 +28,11 @@ final class ParameterOption {
         return switch (parameter.type()) {
             case BOOLEAN -> option.type(Boolean.class).arity("0").build();
             case INTEGER -> option.type(Integer.class).paramLabel("N").build();
+            case PATHS ->
+                option.type(List.class)
+                        .auxiliaryTypes(String.class)
+                        .paramLabel("PATH")
+                        .build();
             case TEXTS ->
                 option.type(List.class)
                         .auxiliaryTypes(String.class)

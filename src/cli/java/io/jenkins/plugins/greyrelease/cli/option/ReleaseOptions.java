@@ -144,6 +144,10 @@ public final class ReleaseOptions {
 
     /** Returns null if the option was not specified. */
     private Object given(String parameter) {
-        return options.get(parameter).getValue();
+        Object value = options.get(parameter).getValue();
+        // A single path stays a string, so that earlier versions can read the saved plan.
+        return parameter.equals("manifests") && value instanceof List<?> paths && paths.size() == 1
+                ? paths.get(0)
+                : value;
     }
 }

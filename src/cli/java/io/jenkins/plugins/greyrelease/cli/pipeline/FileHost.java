@@ -172,9 +172,9 @@ final class FileHost extends StepHost {
 
     @Override
     public CompletableFuture<ManifestSet> readManifests(ManifestSource source) {
-        Path location = workingDirectory().resolve(source.path());
         // Complete on the thread of the pipeline, because the step continues by writing to the log.
-        return LocalManifests.readAsync(source, location, context().env())
+        return LocalManifests.readAsync(
+                        source, workingDirectory()::resolve, context().env())
                 .whenCompleteAsync((set, failure) -> {}, pipeline());
     }
 

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Reads or renders the manifests of a release on this machine. */
@@ -24,15 +25,17 @@ public final class LocalManifests {
     /**
      * Reads the manifests. This call blocks.
      *
-     * @param location the file or directory that the source refers to
+     * @param locate returns the file or directory that a path of the source refers to
      * @param variables overrides the environment of this process for kustomize. An empty value removes a variable
      * @throws ManifestException if the manifests cannot be read or are invalid
      */
-    public static ManifestSet read(ManifestSource source, Path location, Map<String, String> variables) {
+    public static ManifestSet read(
+            ManifestSource source, Function<String, Path> locate, Map<String, String> variables) {
         try {
             if (!source.isKustomization()) {
-                return source.parse(ManifestFiles.read(source.path(), location));
+                return source.parse(ManifestFiles.read(source.paths(), locate));
             }
+            Path location = locate.apply(source.path());
             if (!Files.isDirectory(location)) {
                 throw Files.exists(location)
                         ? Kustomize.notADirectory(source)
@@ -49,8 +52,8 @@ public final class LocalManifests {
 
     /** Like {@link #read}, but runs on a separate thread. */
     public static CompletableFuture<ManifestSet> readAsync(
-            ManifestSource source, Path location, Map<String, String> variables) {
-        return CompletableFuture.supplyAsync(() -> read(source, location, variables), LocalMachine::startThread);
+            ManifestSource source, Function<String, Path> locate, Map<String, String> variables) {
+        return CompletableFuture.supplyAsync(() -> read(source, locate, variables), LocalMachine::startThread);
     }
 
     /** Whether the PATH of this process has a program that renders kustomizations. */

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -27,30 +28,40 @@ public final class RehearsedManifests {
      * @throws ManifestException if the manifests cannot be read or are invalid
      */
     public static ManifestSet read(StepContext context, ManifestSource source) {
-        Workspace workspace = context.build().workspace();
-        String path = Workspace.resolve(context.scope().directory(), source.path());
-        WrittenFile file = new WrittenFile(context, source.path());
-        Optional<String> text = source.isKustomization() ? Optional.empty() : file.read();
-        if (text.isPresent()) {
-            return source.parse(Map.of(source.path(), text.get()));
-        }
-        if (!workspace.exists(path)) {
-            throw new ManifestException(
-                    List.of("file or directory '" + source.path() + "' does not exist in the workspace"));
-        }
         if (source.isKustomization()) {
-            file.assumeUnchanged();
-            return LocalManifests.read(source, workspace.onDisk(path).orElseThrow(), Map.of());
+            String path = existing(context, source.path());
+            new WrittenFile(context, source.path()).assumeUnchanged();
+            return LocalManifests.read(
+                    source, name -> context.build().workspace().onDisk(path).orElseThrow(), Map.of());
         }
-        SortedMap<String, String> files =
-                ManifestFiles.ofDirectory(source.path(), workspace.files(path, Manifests.MAX_BYTES + 1));
+        Map<String, String> files = new TreeMap<>();
+        source.paths().forEach(path -> files.putAll(files(context, path)));
+        return source.parse(files);
+    }
+
+    private static String existing(StepContext context, String name) {
+        String path = Workspace.resolve(context.scope().directory(), name);
+        if (!context.build().workspace().exists(path)) {
+            throw new ManifestException(List.of("file or directory '" + name + "' does not exist in the workspace"));
+        }
+        return path;
+    }
+
+    private static Map<String, String> files(StepContext context, String path) {
+        WrittenFile file = new WrittenFile(context, path);
+        Optional<String> text = file.read();
+        if (text.isPresent()) {
+            return Map.of(path, text.get());
+        }
+        SortedMap<String, String> files = ManifestFiles.ofDirectory(
+                path, context.build().workspace().files(existing(context, path), Manifests.MAX_BYTES + 1));
         files.keySet().stream()
                 .map(name -> new WrittenFile(context, name))
                 .filter(WrittenFile::hasWriter)
                 .findFirst()
                 .orElse(file)
                 .assumeUnchanged();
-        return source.parse(files);
+        return files;
     }
 
     /**
@@ -58,10 +69,12 @@ public final class RehearsedManifests {
      * any other path.
      */
     public static List<String> clusters(StepContext context, ManifestSource source) {
-        if (!ClusterPath.differsByCluster(source.path())) {
+        Optional<String> varying =
+                source.paths().stream().filter(ClusterPath::differsByCluster).findFirst();
+        if (varying.isEmpty()) {
             return List.of();
         }
-        String path = Workspace.resolve(context.scope().directory(), source.path());
+        String path = Workspace.resolve(context.scope().directory(), varying.get());
         String prefix = path.substring(0, path.indexOf('{'));
         String parent = prefix.substring(0, Math.max(0, prefix.lastIndexOf('/')));
         Pattern pattern = Pattern.compile("\\Q" + ClusterPath.in("\\E([^/]+)\\Q", path) + "\\E(/.*)?");
@@ -76,7 +89,8 @@ public final class RehearsedManifests {
     /** Returns the reason why a rehearsal cannot render a kustomization, if there is one. */
     static Optional<String> whyNotRendered(StepContext context, ManifestSource source) {
         Workspace workspace = context.build().workspace();
-        String path = Workspace.resolve(context.scope().directory(), source.path());
+        String path =
+                Workspace.resolve(context.scope().directory(), source.paths().get(0));
         if (!source.isKustomization() || workspace.isReal() || !workspace.exists(path)) {
             return Optional.empty();
         }

@@ -62,7 +62,11 @@ public final class UnknownFiles {
             files.put("patch", new WrittenFile(context, patch.path()));
         }
         Optional<ManifestSource> source = args.manifests().map(each -> firstSource(context, each.source()));
-        source.ifPresent(each -> files.put(each.parameter(), new WrittenFile(context, each.path())));
+        source.ifPresent(each -> each.paths().stream()
+                .map(path -> new WrittenFile(context, path))
+                .filter(WrittenFile::isUnknown)
+                .findFirst()
+                .ifPresent(file -> files.put(each.parameter(), file)));
         files.values().removeIf(file -> !file.isUnknown());
         Optional<String> notRendered = source.flatMap(each -> RehearsedManifests.whyNotRendered(context, each));
         if (files.isEmpty() && notRendered.isEmpty()) {

@@ -12,6 +12,7 @@ import io.jenkins.plugins.greyrelease.manifest.ManifestSource;
 import io.jenkins.plugins.greyrelease.step.RefusedException;
 import java.io.File;
 import java.io.IOException;
+import java.util.List;
 import java.util.SortedMap;
 import jenkins.agents.ControllerToAgentFileCallable;
 
@@ -26,13 +27,15 @@ public record WorkspaceManifests(FilePath workspace, Launcher launcher, EnvVars 
     public ManifestSet read(ManifestSource source) {
         String path = source.path();
         try {
-            FilePath directory = workspace.child(path);
-            if (!directory.exists()) {
-                throw new RefusedException("file or directory '" + path + "' does not exist in the workspace");
+            for (String each : source.paths()) {
+                if (!workspace.child(each).exists()) {
+                    throw new RefusedException("file or directory '" + each + "' does not exist in the workspace");
+                }
             }
             if (!source.isKustomization()) {
-                return source.parse(workspace.act(new Reading(path)));
+                return source.parse(workspace.act(new Reading(source.paths())));
             }
+            FilePath directory = workspace.child(path);
             if (!directory.isDirectory()) {
                 throw Kustomize.notADirectory(source);
             }
@@ -45,12 +48,12 @@ public record WorkspaceManifests(FilePath workspace, Launcher launcher, EnvVars 
     }
 
     /** Reads the files on the agent, so that files above the size limit are never sent to the controller. */
-    private record Reading(String path) implements ControllerToAgentFileCallable<SortedMap<String, String>> {
+    private record Reading(List<String> paths) implements ControllerToAgentFileCallable<SortedMap<String, String>> {
         private static final long serialVersionUID = 1L;
 
         @Override
         public SortedMap<String, String> invoke(File workspace, VirtualChannel channel) throws IOException {
-            return ManifestFiles.read(path, workspace.toPath().resolve(path));
+            return ManifestFiles.read(paths, workspace.toPath()::resolve);
         }
     }
 }

@@ -70,7 +70,7 @@ final class FormValues {
             case BOOLEAN -> text.equals("true") ? Boolean.TRUE : text.equals("false") ? Boolean.FALSE : text;
             case BATCHES -> Literals.read(text).orElseGet(() -> list(text, true));
             case TEXTS -> Literals.read(text).orElseGet(() -> texts(spec, parameter, text));
-            case ANY -> Literals.read(text).orElse(text);
+            case ANY, PATHS -> Literals.read(text).orElse(text);
             case TEXT, DURATION -> text;
         };
     }

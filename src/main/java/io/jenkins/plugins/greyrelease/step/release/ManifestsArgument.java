@@ -20,11 +20,14 @@ import java.util.stream.Stream;
  * @param acceptsSharedConfig whether a ConfigMap or Secret is allowed to change while running pods read it
  */
 public record ManifestsArgument(ManifestSource source, boolean acceptsSharedConfig, boolean installs) {
-    static final Parameter<String> MANIFESTS = Parameter.text("manifests", "Manifest directory")
+
+    static final Parameter<List<String>> MANIFESTS = Parameter.paths("manifests", "Manifest directory")
             .help(
-                    "Directory or file with all Kubernetes objects of the app. The objects are applied, and every"
+                    "Directory or file with all Kubernetes objects of the app, or a list of directories and files. The objects are applied, and every"
                             + " changed Deployment is released in the same batches. As with kubectl apply -f, the .yaml, .yml"
-                            + " and .json files are read, and subdirectories are not. In the path, {cluster} stands for the name of each cluster.");
+                            + " and .json files are read, and subdirectories are not. In a path, {cluster} stands for the name of each cluster."
+                            + " Write a list as ['base', 'app.yaml'], or repeat the option on the command line.");
+
     static final Parameter<String> KUSTOMIZE = Parameter.text("kustomize", "Kustomize directory")
             .help(
                     "Directory of a kustomization, whose output is released like 'manifests'. Requires kustomize or"
@@ -75,7 +78,8 @@ public record ManifestsArgument(ManifestSource source, boolean acceptsSharedConf
             checkConflicts(reader, reader.has(MANIFESTS) ? MANIFESTS : KUSTOMIZE);
         }
         return reader.find(MANIFESTS)
-                .map(path -> new ManifestSource(ManifestSource.Format.FILES, path, namespace))
+                .filter(paths -> !paths.isEmpty())
+                .map(paths -> new ManifestSource(ManifestSource.Format.FILES, paths, namespace))
                 .or(() -> reader.find(KUSTOMIZE)
                         .map(path -> new ManifestSource(ManifestSource.Format.KUSTOMIZE, path, namespace)))
                 .map(source -> new ManifestsArgument(source, options.acceptsSharedConfig(), options.installs()));
@@ -85,7 +89,7 @@ public record ManifestsArgument(ManifestSource source, boolean acceptsSharedConf
         return reader.has(MANIFESTS) || reader.has(KUSTOMIZE);
     }
 
-    private static void checkConflicts(ArgumentReader reader, Parameter<String> given) {
+    private static void checkConflicts(ArgumentReader reader, Parameter<?> given) {
         Stream.of(KUSTOMIZE, CanaryBatchArgs.MANIFEST)
                 .filter(other -> !other.equals(given) && reader.has(other))
                 .forEach(other -> reader.misplaced(other, "cannot be combined with {0}. Set only one of them", given));

@@ -289,7 +289,7 @@ step.canaryBatch.maxUnavailable.help: '发布期间最多允许多少个 Pod 不
 step.canaryBatch.maxUnavailable.default: '0；如果 Deployment 的 maxSurge 为 0，则为其 maxUnavailable'
 step.canaryBatch.image.help: '要发布的镜像，须带标签或摘要。未设置 ''manifests''、''kustomize''、''manifest''、''config'' 或 ''patch'' 时必填。与 ''manifests'' 或 ''kustomize'' 一起使用时，它会替换所有 Deployment、Job 和 CronJob 中来自同一仓库的镜像。'
 step.canaryBatch.manifests.label: '清单目录'
-step.canaryBatch.manifests.help: '包含应用全部 Kubernetes 对象的目录或文件。这些对象会被应用到集群，所有发生变化的 Deployment 按相同的批次发布。与 kubectl apply -f 一样，只读取 .yaml、.yml 和 .json 文件，不读取子目录。路径中的 {cluster} 代表各集群的名称。'
+step.canaryBatch.manifests.help: '包含应用全部 Kubernetes 对象的目录或文件，也可以是目录和文件的列表。这些对象会被应用到集群，所有发生变化的 Deployment 按相同的批次发布。与 kubectl apply -f 一样，只读取 .yaml、.yml 和 .json 文件，不读取子目录。路径中的 {cluster} 代表各集群的名称。列表写作 [''base'', ''app.yaml'']；在命令行中则重复该选项。'
 step.canaryBatch.kustomize.label: 'Kustomize 目录'
 step.canaryBatch.kustomize.help: 'kustomization 所在的目录，其输出按与 ''manifests'' 相同的方式发布。工作区所在的机器上必须安装 kustomize 或 kubectl。路径中的 {cluster} 代表各集群的名称。'
 step.canaryBatch.helm.label: 'Helm Chart 及其配置'

@@ -159,4 +159,19 @@ class FormValuesTest {
     void validFieldHasNoProblems(String name, String value) {
         assertThat(FormValues.problems(StepCatalog.CANARY_BATCH, name, value)).isEmpty();
     }
+
+    @Test
+    void manifestsStayAStringOrAList() {
+        for (Object value : List.of("deploy", "a, b", List.of("a"), List.of("a,b", "{cluster}"))) {
+            assertThat(typed(
+                            "canaryBatch",
+                            "manifests",
+                            FormValues.format(StepCatalog.CANARY_BATCH, "manifests", value)))
+                    .isEqualTo(value);
+        }
+        assertThat(FormValues.problems(StepCatalog.CANARY_BATCH, "manifests", "[]"))
+                .singleElement()
+                .asString()
+                .contains("is empty");
+    }
 }

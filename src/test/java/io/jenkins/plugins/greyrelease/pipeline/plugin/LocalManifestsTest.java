@@ -43,8 +43,8 @@ class LocalManifestsTest {
     }
 
     private String render() throws IOException {
-        ManifestSet set = LocalManifests.read(
-                SOURCE, Files.createDirectories(dir.resolve("prod")), Map.of("PATH", dir.toString()));
+        Files.createDirectories(dir.resolve("prod"));
+        ManifestSet set = LocalManifests.read(SOURCE, dir::resolve, Map.of("PATH", dir.toString()));
         return ObjectContent.of(set.objects().get(0)).at("/data/call").asText();
     }
 
@@ -75,9 +75,10 @@ class LocalManifestsTest {
     @Test
     void pathMustBeADirectory() throws IOException {
         Path file = dir.resolve("kustomization.yaml");
-        assertThatThrownBy(() -> LocalManifests.read(SOURCE, file, Map.of())).hasMessage("prod: no such directory");
+        assertThatThrownBy(() -> LocalManifests.read(SOURCE, name -> file, Map.of()))
+                .hasMessage("prod: no such directory");
         Files.createFile(file);
-        assertThatThrownBy(() -> LocalManifests.read(SOURCE, file, Map.of()))
+        assertThatThrownBy(() -> LocalManifests.read(SOURCE, name -> file, Map.of()))
                 .hasMessageContaining("the path is a file");
     }
 
