@@ -137,7 +137,10 @@ final class LivePlanCommand extends BaseCommand {
     private int report(ReleaseForecast forecast, String app) {
         Optional<Plan> plan = forecast.plan();
         if (plan.isEmpty()) {
-            err().println("grey: a release of " + app + " would be rejected:");
+            err().println("grey: a release of " + app
+                    + (forecast.createsNamespace()
+                            ? " cannot be planned yet. Run it without a plan, or create its namespace first:"
+                            : " would be rejected:"));
             ProblemGroups.joined(forecast.problems())
                     .forEach(problem -> err().println("  " + LocalTimes.in(ZoneId.systemDefault(), problem)));
             err().flush();

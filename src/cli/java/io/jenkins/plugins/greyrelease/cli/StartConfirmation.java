@@ -60,13 +60,13 @@ record StartConfirmation(
         // Skip the prompt if the release could not be planned. The release will then be rejected with a message that
         // gives the reason.
         return !needsConfirmation
-                || forecast.plan().isEmpty()
+                || forecast.plan().isEmpty() && !forecast.createsNamespace()
                 || terminal.confirmed(question(forecast, releaseSpec), log);
     }
 
     private static String question(ReleaseForecast forecast, ReleaseSpec releaseSpec) {
         String what = forecast.resumedRelease().isEmpty()
-                ? "Release "
+                ? (forecast.createsNamespace() ? "Create the missing namespace and release " : "Release ")
                 : "Resume release " + forecast.resumedRelease() + " of ";
         return String.join("\n", forecast.remarks()) + "\n" + what + releaseSpec.namespace() + "/" + releaseSpec.app()
                 + " in " + String.join(", ", releaseSpec.clusters()) + "?";

@@ -62,6 +62,8 @@ public record Kind<T extends HasMetadata>(
     public static final Kind<PriorityClass> PRIORITY_CLASS =
             clusterWide(PriorityClass.class, "scheduling.k8s.io", "v1", "priorityclasses");
     public static final Kind<Node> NODE = clusterWide(Node.class, "", "v1", "nodes");
+    public static final Kind<GenericKubernetesResource> NAMESPACE =
+            new Kind<>(GenericKubernetesResource.class, "", "v1", "Namespace", "namespaces", false);
     public static final Kind<Service> SERVICE = namespaced(Service.class, "", "v1", "services");
     public static final Kind<ConfigMap> CONFIG_MAP = namespaced(ConfigMap.class, "", "v1", "configmaps");
     public static final Kind<ResourceQuota> RESOURCE_QUOTA =

@@ -98,6 +98,14 @@ public record Role(
                     .flatMap(each -> each)
                     .toList());
 
+    /** The role for installing an app whose namespace is missing. Needed in addition to {@link #MANIFESTS}. */
+    public static final Role CREATE_NAMESPACES = new Role(
+            "grey-create-namespaces",
+            "create-namespaces.yaml",
+            List.of("canaryBatch(install: true) in a missing namespace"),
+            true,
+            List.of(RbacPermission.to("create", Kind.NAMESPACE, "to create the namespace of a new app")));
+
     /** The role for releases that set route weights. Needed in addition to {@link #RELEASE}. */
     public static final Role TRAFFIC = new Role(
             "grey-traffic",
@@ -475,6 +483,7 @@ public record Role(
             RELEASE,
             CONFIG,
             MANIFESTS,
+            CREATE_NAMESPACES,
             TRAFFIC,
             TRAFFIC_POLICIES,
             TRAFFIC_INGRESS,

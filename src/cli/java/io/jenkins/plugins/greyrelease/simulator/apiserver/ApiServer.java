@@ -321,7 +321,8 @@ public final class ApiServer implements SimulatedApi {
             rbac.check(namespace == null ? request.inAllNamespaces() : request, verb, subresource);
         }
         boolean absent = kind.equals(Kind.POD_METRICS) && metrics == null;
-        if (absent || !KnownKinds.serves(kind)) {
+        // Namespace is not in KnownKinds, because that would change the hash of manifests that contain one.
+        if (absent || !KnownKinds.serves(kind) && !kind.equals(Kind.NAMESPACE)) {
             throw request(user, verb, kind, namespace, name)
                     .refuse(Reason.NOT_FOUND, 404, "the server could not find the requested resource");
         }

@@ -46,6 +46,7 @@ import java.util.stream.Stream;
  * @param problems why the release would not start
  * @param answered whether all clusters responded without an error
  * @param running the version that each cluster currently runs
+ * @param createsNamespace whether the plan is empty only because the release must first create its namespace
  */
 public record ReleaseForecast(
         Optional<Plan> plan,
@@ -57,7 +58,8 @@ public record ReleaseForecast(
         List<String> already,
         List<Message> problems,
         boolean answered,
-        Map<String, RunningVersion> running) {
+        Map<String, RunningVersion> running,
+        boolean createsNamespace) {
     public ReleaseForecast {
         remarks = List.copyOf(remarks);
         fromElsewhere = List.copyOf(fromElsewhere);
@@ -125,7 +127,8 @@ public record ReleaseForecast(
                 already,
                 problems,
                 answered,
-                running);
+                running,
+                createsNamespace);
     }
 
     private static ReleaseForecast of(ReleaseStart.Result result) {
@@ -148,14 +151,15 @@ public record ReleaseForecast(
                     already,
                     List.of(),
                     true,
-                    running(open));
+                    running(open),
+                    false);
         }
         if (result instanceof ReleaseStart.Result.Refused rejection) {
-            return refused(rejection.problems(), true);
+            return refused(rejection.problems(), true, !rejection.namespaces().isEmpty());
         }
         return result instanceof ReleaseStart.Result.Busy busy
-                ? refused(busy.problems(), true)
-                : refused(((ReleaseStart.Result.Unanswered) result).problems(), false);
+                ? refused(busy.problems(), true, false)
+                : refused(((ReleaseStart.Result.Unanswered) result).problems(), false, false);
     }
 
     /** Returns the version that each cluster ran at the time of preflight. */
@@ -193,7 +197,7 @@ public record ReleaseForecast(
                 .toList();
     }
 
-    private static ReleaseForecast refused(List<Message> problems, boolean answered) {
+    private static ReleaseForecast refused(List<Message> problems, boolean answered, boolean createsNamespace) {
         return new ReleaseForecast(
                 Optional.empty(),
                 "",
@@ -204,6 +208,7 @@ public record ReleaseForecast(
                 List.of(),
                 problems,
                 answered,
-                Map.of());
+                Map.of(),
+                createsNamespace);
     }
 }

@@ -1,5 +1,10 @@
 package io.jenkins.plugins.greyrelease.release.fleet;
 
+import static io.jenkins.plugins.greyrelease.kube.Kind.NAMESPACE;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.jenkins.plugins.greyrelease.kube.KubeException;
+import io.jenkins.plugins.greyrelease.kube.WriteOptions;
 import io.jenkins.plugins.greyrelease.release.IfBusyChoice;
 import io.jenkins.plugins.greyrelease.release.ReleaseEvent.Kind;
 import io.jenkins.plugins.greyrelease.release.ReleaseHooks;
@@ -14,6 +19,7 @@ import io.jenkins.plugins.greyrelease.release.remote.SupersededRelease;
 import io.jenkins.plugins.greyrelease.release.state.ExcludedCluster;
 import io.jenkins.plugins.greyrelease.release.state.KubeCalls;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
+import io.jenkins.plugins.greyrelease.runtime.Futures;
 import io.jenkins.plugins.greyrelease.runtime.Message;
 import io.jenkins.plugins.greyrelease.runtime.SerialExecutor;
 import java.time.Duration;
@@ -23,12 +29,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListSet;
 
 /**
  * Repeats preflight until a release either starts or is rejected. Unreachable clusters are retried, and a conflicting
- * release is rolled back if that is allowed.
+ * release is rolled back if that is allowed. A first installation creates its missing namespace between two attempts.
  *
  * <p>Confined to the release's executor; {@link #other} can be called on any thread.
  */
@@ -54,6 +61,9 @@ final class ReleaseOpener {
      * cluster.
      */
     private final Map<String, String> abandoned = new TreeMap<>();
+    /** The clusters in which the app's namespace was missing, and has been created since. */
+    private final Set<String> newNamespaces = new TreeSet<>();
+
     /** The last logged reason why the release could not be opened. */
     private String reportedProblems = "";
 
@@ -160,7 +170,11 @@ final class ReleaseOpener {
 
     private void opened(ReleaseStart.Result result, IfBusyChoice choice) {
         if (result instanceof ReleaseStart.Result.Refused refused) {
-            refused(Message.lines(refused.problems()));
+            if (newNamespaces.containsAll(refused.namespaces().keySet())) {
+                refused(Message.lines(refused.problems()));
+            } else {
+                createNamespace(refused.namespaces(), choice);
+            }
         } else if (result instanceof ReleaseStart.Result.Gone) {
             gone = true;
             refused(Message.plain("the app no longer has a release in progress"));
@@ -188,11 +202,68 @@ final class ReleaseOpener {
         }
     }
 
+    /** Creates the app's namespace in one cluster after another, and then repeats preflight. */
+    private void createNamespace(Map<String, HasMetadata> missing, IfBusyChoice choice) {
+        List<String> clusters = missing.keySet().stream()
+                .filter(each -> !newNamespaces.contains(each))
+                .toList();
+        if (clusters.isEmpty()) {
+            open(choice);
+            return;
+        }
+        if (pendingCommands.stopped()) {
+            refused(Message.plain("stopped by " + pendingCommands.by() + " before the release started"));
+            return;
+        }
+        String cluster = clusters.get(0);
+        Futures.attempt(() -> process.fleet()
+                        .member(cluster)
+                        .orElseThrow()
+                        .cluster()
+                        .create(NAMESPACE.untyped(), missing.get(cluster), WriteOptions.FOR_REAL))
+                .whenComplete((created, failure) -> serial.execute(() -> {
+                    if (closed) {
+                        return;
+                    }
+                    KubeException cause =
+                            failure == null ? null : KubeCalls.cause(cluster, "create the namespace", failure);
+                    if (cause == null) {
+                        publisher.publishMessage(
+                                Kind.WARNING,
+                                Message.of(
+                                        "event.namespace-created",
+                                        "created namespace {0} in cluster {1}. It stays even if the release is rejected or rolled back",
+                                        spec.namespace(),
+                                        cluster));
+                    }
+                    if (cause == null || cause.reason() == KubeException.Reason.ALREADY_EXISTS) {
+                        newNamespaces.add(cluster);
+                        createNamespace(missing, choice);
+                    } else if (cause.passing()) {
+                        retry(
+                                new ReleaseStart.Result.Unanswered(List.of(cause.message()), List.of(cluster), false),
+                                choice);
+                    } else {
+                        refused(cause.message());
+                    }
+                }));
+    }
+
     /**
      * Rejects the release. Before that, deletes any Leases left by a process that died before it changed the app,
      * because nothing else would remove those Leases.
      */
-    private void refused(Message reason) {
+    private void refused(Message problem) {
+        // Callers report that a rejected release has changed nothing.
+        Message reason = newNamespaces.isEmpty()
+                ? problem
+                : Message.lines(List.of(
+                        problem,
+                        Message.of(
+                                "status.namespace-stays",
+                                "however, the new namespace {0} stays in {1}",
+                                spec.namespace(),
+                                String.join(", ", newNamespaces))));
         LeaseCleanup.sweep(spec, process, serial)
                 .whenComplete((done, failure) -> serial.execute(() -> callback.refuse(reason)));
     }

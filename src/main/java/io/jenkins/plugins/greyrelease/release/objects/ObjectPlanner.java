@@ -24,8 +24,14 @@ public record ObjectPlanner(Cluster cluster, String namespace) {
      * The plan for one object.
      *
      * @param problems the reasons why the API server would reject the change
+     * @param lacksNamespace whether the reason is that the namespace does not exist
      */
-    public record Planned(ObjectChange change, Optional<HasMetadata> live, List<String> problems) {
+    public record Planned(
+            ObjectChange change, Optional<HasMetadata> live, List<String> problems, boolean lacksNamespace) {
+        public Planned(ObjectChange change, Optional<HasMetadata> live, List<String> problems) {
+            this(change, live, problems, false);
+        }
+
         public HasMetadata predicted() {
             return change.predicted(live);
         }
@@ -140,7 +146,7 @@ public record ObjectPlanner(Cluster cluster, String namespace) {
         }
         return send(change, live).handle((response, failure) -> {
             if (failure != null) {
-                return new Planned(change, live, List.of(rejection(change, failure)));
+                return new Planned(change, live, List.of(rejection(change, failure)), lacksNamespace(change, failure));
             }
             ObjectNode admitted = ObjectChange.content(response);
             trim.accept(admitted);
@@ -158,17 +164,23 @@ public record ObjectPlanner(Cluster cluster, String namespace) {
         return cluster.update(change.kind(), seen, change.predicted(Optional.of(seen)), WriteOptions.DRY_RUN);
     }
 
+    private static boolean lacksNamespace(ObjectChange change, Throwable failure) {
+        return change.creates()
+                && change.kind().everywhere()
+                && KubeCalls.cause("", "", failure).reason() == KubeException.Reason.NOT_FOUND;
+    }
+
     private String rejection(ObjectChange change, Throwable failure) {
         String operation = (change.creates() ? "create " : "update ") + change.named();
         KubeException cause = KubeCalls.cause(cluster.name(), operation, failure);
         if (cause.passing()) {
             throw new CompletionException(cause);
         }
-        if (cause.reason() == KubeException.Reason.NOT_FOUND && change.kind().everywhere()) {
+        if (lacksNamespace(change, cause)) {
             return "cannot " + operation + ", because namespace " + namespace
                     + " does not exist. Create the namespace first";
         }
-        if (cause.reason() == KubeException.Reason.NOT_FOUND) {
+        if (cause.reason() == KubeException.Reason.NOT_FOUND && change.creates()) {
             return "cannot " + operation + ", because the cluster does not serve " + ObjectKinds.resource(change.kind())
                     + " in version " + change.kind().version() + ". Install its CustomResourceDefinition first";
         }

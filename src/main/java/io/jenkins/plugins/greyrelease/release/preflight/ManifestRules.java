@@ -25,7 +25,7 @@ public final class ManifestRules {
 
     private ManifestRules() {}
 
-    /** Whether the object is the app's Namespace. It exists already, and a release never changes it. */
+    /** Whether the object is the app's Namespace. An installation can create it, but nothing changes it. */
     public static boolean isOwnNamespace(JsonNode file, String namespace) {
         return ObjectContent.named(file).equals("namespace/" + namespace);
     }

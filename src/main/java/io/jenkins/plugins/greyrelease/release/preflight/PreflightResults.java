@@ -221,13 +221,20 @@ public final class PreflightResults {
         if (!gone.isEmpty()) {
             refused.add(Message.plain(unknown(gone, fleet)));
         }
+        Map<String, HasMetadata> namespaces = new TreeMap<>();
+        List<Message> missing = new ArrayList<>();
         for (PreflightResult result : all) {
             if (result instanceof PreflightResult.Refused rejection) {
-                rejection.problems().forEach(problem -> refused.add(Message.inCluster(rejection.cluster(), problem)));
+                rejection.namespace().ifPresent(namespace -> namespaces.put(rejection.cluster(), namespace));
+                List<Message> target = rejection.namespace().isPresent() ? missing : refused;
+                rejection.problems().forEach(problem -> target.add(Message.inCluster(rejection.cluster(), problem)));
             }
         }
         if (refused.isEmpty() && !needsUserAction()) {
-            return unreachable().isEmpty() ? Optional.empty() : Optional.of(unanswered(false));
+            if (!unreachable().isEmpty()) {
+                return Optional.of(unanswered(false));
+            }
+            return missing.isEmpty() ? Optional.empty() : Optional.of(new Result.Refused(missing, namespaces));
         }
         unreachable().forEach(each -> refused.add(each.cause().message()));
         return Optional.of(new Result.Refused(refused));

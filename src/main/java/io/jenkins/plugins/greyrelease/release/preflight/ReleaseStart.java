@@ -71,8 +71,17 @@ public final class ReleaseStart {
 
     /** The outcome of preflight for the whole release. */
     public sealed interface Result {
-        /** The release is rejected. The list contains every reason. */
-        record Refused(List<Message> problems) implements Result {}
+        /**
+         * The release is rejected. The list contains every reason.
+         *
+         * @param namespaces the Namespace to create in each cluster before preflight is repeated; empty if any cluster
+         *     has another problem
+         */
+        record Refused(List<Message> problems, Map<String, HasMetadata> namespaces) implements Result {
+            public Refused(List<Message> problems) {
+                this(problems, Map.of());
+            }
+        }
 
         /** Another release of the app is in progress. */
         record Busy(String release, List<Message> problems) implements Result {}

@@ -70,9 +70,18 @@ public sealed interface PreflightResult {
      *
      * @param problems all reasons for the rejection
      * @param stable the app's workload, or empty if it does not exist
+     * @param namespace the Namespace to create, if its absence is the only problem found so far
      */
-    record Refused(String cluster, List<String> problems, Optional<? extends HasMetadata> stable)
+    record Refused(
+            String cluster,
+            List<String> problems,
+            Optional<? extends HasMetadata> stable,
+            Optional<HasMetadata> namespace)
             implements PreflightResult {
+        public Refused(String cluster, List<String> problems, Optional<? extends HasMetadata> stable) {
+            this(cluster, problems, stable, Optional.empty());
+        }
+
         public Refused {
             problems = List.copyOf(problems);
         }

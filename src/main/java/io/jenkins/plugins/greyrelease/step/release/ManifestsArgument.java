@@ -41,7 +41,7 @@ public record ManifestsArgument(ManifestSource source, boolean acceptsSharedConf
     static final Parameter<Boolean> INSTALL = Parameter.flag("install", "Install if missing")
             .help(
                     "Whether to create the app in those of the listed 'clusters' that do not have it. Requires 'manifests', 'kustomize' or 'helm'."
-                            + " A rollback never deletes a first installation.");
+                            + " A missing namespace is created too. A rollback never deletes a first installation or its namespace.");
 
     enum SharedConfig {
         REFUSE,

@@ -104,7 +104,10 @@ record ToolChanges(StepEnvironment host, CanaryBatchArgs args, ToolArgument argu
                     if (Causes.of(failure) instanceof KubeException cause) {
                         throw cause.passing()
                                 ? new UnreachableException(message)
-                                : new RefusedException(message + ". See examples/rbac/manifests.yaml");
+                                : new RefusedException(message + ". See examples/rbac/manifests.yaml"
+                                        + (argument.installs()
+                                                ? ", and create-namespaces.yaml if the namespace does not exist"
+                                                : ""));
                     }
                     throw Causes.of(failure) instanceof DeployException
                             ? new RefusedException(message)

@@ -121,7 +121,9 @@ record HelmPreflight(HeldPreflight held) {
         }
         ObjectPlanner.Planned own = compared.deployment(spec().app()).orElseThrow();
         PodTemplateSpec predicted = WorkloadFields.template(own.predicted());
-        List<String> problems = new ArrayList<>(compared.problems());
+        boolean createsNamespace = installs && own.lacksNamespace();
+        List<String> problems =
+                new ArrayList<>(createsNamespace ? compared.changes().problems() : compared.problems());
         problems.addAll(installs ? List.of() : compared.harms(change.acceptsSharedConfig()));
         change.images().stream()
                 .filter(image -> !PodImages.includes(predicted, image))
@@ -130,10 +132,13 @@ record HelmPreflight(HeldPreflight held) {
                                 "the chart gives " + Workloads.named(stable()) + " "
                                         + String.join(", ", PodImages.of(predicted)) + " instead of " + image
                                         + ". Pass the image to the chart, for example with set: ['image.repository': '{repository}', 'image.tag': '{tag}']"));
+        HelmChart chart = change.chartIn(cluster().name());
+        if (createsNamespace) {
+            return checkNamespace(chart, rendered, predicted, problems);
+        }
         if (!problems.isEmpty()) {
             return refused(problems);
         }
-        HelmChart chart = change.chartIn(cluster().name());
         HelmPlan plan = plan(chart.release(), chart.kubeContext(), 0, history, rendered, compared);
         PodTemplateSpec running = stable().getSpec().getTemplate();
         Function<PodTemplateSpec, Delegation> delegation = template -> new Delegation(
@@ -155,6 +160,24 @@ record HelmPreflight(HeldPreflight held) {
                                 : predicted,
                         compared,
                         delegation);
+    }
+
+    /**
+     * Helm must be able to adopt a Namespace that the chart contains. Otherwise the namespace gets the label that
+     * {@code helm --create-namespace} sets.
+     */
+    private CompletableFuture<PreflightResult> checkNamespace(
+            HelmChart chart, HelmRevision rendered, PodTemplateSpec template, List<String> problems) {
+        NamespacePreflight namespace = new NamespacePreflight(held.app());
+        ObjectNode plain = Json.createObjectNode();
+        plain.withObject("/metadata/labels").put("name", spec().namespace());
+        return namespace.check(
+                namespace
+                        .declaredIn(rendered.objects())
+                        .map(own -> HelmOwnership.of(own, chart.release(), spec().namespace()))
+                        .orElse(plain),
+                template,
+                problems);
     }
 
     private CompletableFuture<PreflightResult> check(

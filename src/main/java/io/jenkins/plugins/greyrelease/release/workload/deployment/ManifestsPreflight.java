@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.jenkins.plugins.greyrelease.manifest.ObjectContent;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
 import io.jenkins.plugins.greyrelease.plan.Problems;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec.Change;
 import io.jenkins.plugins.greyrelease.release.objects.Journal;
@@ -20,6 +21,7 @@ import io.jenkins.plugins.greyrelease.release.version.RevisionHistory;
 import io.jenkins.plugins.greyrelease.release.workload.PreflightResult;
 import io.jenkins.plugins.greyrelease.release.workload.deployment.DeclaredObjects.Declared;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -73,11 +75,27 @@ record ManifestsPreflight(Preflight app, MemberPreflight members, Change.Apply a
                     .toList();
             return members.missingPermissions(changes).thenCompose(missing -> {
                 missing.forEach(problems::add);
+                if (problems.isEmpty() && apply.installs() && own(all).planned().lacksNamespace()) {
+                    return checkNamespace(own(all));
+                }
                 return problems.isEmpty()
                         ? declared.rules(all).thenCompose(rules -> checkRules(declared, all, rules))
                         : refused(objects, problems);
             });
         });
+    }
+
+    private Declared own(List<Declared> all) {
+        return all.stream().filter(this::isApp).findFirst().orElseThrow();
+    }
+
+    private CompletableFuture<PreflightResult> checkNamespace(Declared own) {
+        NamespacePreflight namespace = new NamespacePreflight(app);
+        ObjectChange change = own.planned().change();
+        return namespace.check(
+                namespace.declaredIn(apply.manifests().objects()).orElseGet(Json::createObjectNode),
+                WorkloadFields.template(own.file()),
+                isRecreated(change.after()) ? List.of(change.named() + " " + recreateProblem(own)) : List.of());
     }
 
     private CompletableFuture<PreflightResult> checkRules(
@@ -139,7 +157,7 @@ record ManifestsPreflight(Preflight app, MemberPreflight members, Change.Apply a
     private CompletableFuture<PreflightResult> checkDeployments(
             DeclaredObjects declared, List<Declared> all, List<String> warnings) {
         PreflightObjects objects = declared.objects();
-        Declared own = all.stream().filter(this::isApp).findFirst().orElseThrow();
+        Declared own = own(all);
         List<ObjectPlanner.Planned> others = all.stream()
                 .filter(each -> each.changes() && each.template().isEmpty() && !isApp(each))
                 .map(Declared::planned)

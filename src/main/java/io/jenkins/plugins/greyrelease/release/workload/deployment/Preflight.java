@@ -101,6 +101,10 @@ public final class Preflight {
         return deployer;
     }
 
+    CompletableFuture<List<String>> missingImages(PodTemplateSpec template) {
+        return imageSources.lacks(template);
+    }
+
     FleetMember member() {
         return member;
     }
@@ -130,13 +134,21 @@ public final class Preflight {
                     if (cause instanceof KubeException kube) {
                         return kube.passing()
                                 ? new PreflightResult.NoResponse(cluster.name(), kube)
-                                : refused(Optional.empty(), List.of(kube.words()));
+                                : refused(Optional.empty(), List.of(describe(kube)));
                     }
                     if (cause instanceof DeployException) {
                         return refused(Optional.empty(), List.of("cannot render the chart: " + cause.getMessage()));
                     }
                     throw new CompletionException(cause);
                 });
+    }
+
+    /** An account that has only RoleBindings cannot distinguish a missing namespace from a forbidden one. */
+    private String describe(KubeException failure) {
+        return failure.words()
+                + (spec.change().installs() && failure.status() == 403
+                        ? ". If the namespace does not exist, " + NamespacePreflight.ADVICE
+                        : "");
     }
 
     private CompletableFuture<PreflightResult> absent(
