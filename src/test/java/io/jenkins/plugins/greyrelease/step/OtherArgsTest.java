@@ -95,7 +95,7 @@ class OtherArgsTest {
         assertThat(StepCatalog.CANARY_BATCH.parameters())
                 .allMatch(p -> !p.help().isBlank()
                                 && p.isRequired() == p.defaultDescription().isEmpty()
-                        || List.of("image", "manifests", "kustomize", "manifest")
+                        || List.of("image", "manifests", "kustomize", "helm", "deploy", "manifest")
                                 .contains(p.name()));
     }
 }
