@@ -1,6 +1,9 @@
 # Needed in addition to release.yaml for canaryBatch(manifests: …) and canaryBatch(kustomize: …). The release applies
 # the app's objects, and saves their previous state in a Secret. Remove the kinds that your manifests do not contain,
 # except secrets. Bind this role as shown in binding.yaml.
+#
+# With helm, deploy or the commands of gitops, the job applies the objects with its own credentials. The release still
+# needs this role to save its state, and to validate the objects of a chart.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

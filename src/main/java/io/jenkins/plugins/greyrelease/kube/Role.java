@@ -71,7 +71,12 @@ public record Role(
     public static final Role MANIFESTS = new Role(
             "grey-manifests",
             "manifests.yaml",
-            List.of("canaryBatch(manifests: …)", "canaryBatch(kustomize: …)"),
+            List.of(
+                    "canaryBatch(manifests: …)",
+                    "canaryBatch(kustomize: …)",
+                    "canaryBatch(helm: …)",
+                    "canaryBatch(deploy: …)",
+                    "canaryBatch(gitops: […])"),
             false,
             Stream.of(
                             Stream.of(RbacPermission.ofJournals()),
