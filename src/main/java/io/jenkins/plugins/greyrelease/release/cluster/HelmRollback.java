@@ -12,12 +12,15 @@ import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.WriteOptions;
 import io.jenkins.plugins.greyrelease.release.objects.HelmPlan;
 import io.jenkins.plugins.greyrelease.release.objects.KeptObject;
+import io.jenkins.plugins.greyrelease.release.state.KubeCalls;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
+import io.jenkins.plugins.greyrelease.runtime.AdminLog;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.logging.Level;
 
 /**
  * Runs {@code helm rollback} with a {@link RollbackBaseline}. If Helm fails, the baseline stays for the command
@@ -25,6 +28,8 @@ import java.util.function.Function;
  */
 record HelmRollback(
         Deployer deployer, Cluster cluster, HelmTarget target, HelmPlan plan, String release, BooleanSupplier isOwner) {
+
+    private static final AdminLog LOG = new AdminLog(HelmRollback.class);
 
     /** @param known the history to use if it cannot be read again */
     CompletableFuture<Void> run(int revision, boolean runsHooks, HelmHistory known) {
@@ -43,7 +48,7 @@ record HelmRollback(
                                 .thenCompose(history -> amend(history, revision))
                                 .thenCompose(done -> CompletableFuture.failedFuture(failure)))
                 // The rollback has succeeded even if a superseded revision stays amended.
-                .thenCompose(done -> restore().exceptionally(failure -> null));
+                .thenCompose(done -> restore().exceptionally(failure -> warn("restore", failure)));
     }
 
     private CompletableFuture<Void> amend(HelmHistory history, int revision) {
@@ -64,7 +69,7 @@ record HelmRollback(
                         "Helm is at " + latest + ", and " + Workloads.named(amended)
                                 + " could not be updated. Another rollback can leave fields and objects of the new version. Compare the cluster with 'helm get manifest' afterwards");
             }
-            return null;
+            return warn("amend", failure);
         });
     }
 
@@ -95,5 +100,15 @@ record HelmRollback(
                 ? cluster.update(Kind.SECRET, entry.secret(), wanted, WriteOptions.FOR_REAL)
                         .thenApply(stored -> null)
                 : CompletableFuture.completedFuture(null);
+    }
+
+    /** Logs only the reason, because the server's message can quote the Secret. */
+    private Void warn(String verb, Throwable failure) {
+        LOG.line(
+                Level.WARNING,
+                () -> AdminLog.prefix(cluster.name(), target.namespace(), plan.release(), release) + "failed to " + verb
+                        + " the manifest that Helm has stored: "
+                        + KubeCalls.cause(cluster.name(), verb, failure).reason());
+        return null;
     }
 }
