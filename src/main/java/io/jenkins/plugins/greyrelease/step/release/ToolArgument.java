@@ -3,6 +3,7 @@ package io.jenkins.plugins.greyrelease.step.release;
 import io.jenkins.plugins.greyrelease.deploy.DeployScripts;
 import io.jenkins.plugins.greyrelease.deploy.DeployTool;
 import io.jenkins.plugins.greyrelease.deploy.HelmChart;
+import io.jenkins.plugins.greyrelease.deploy.ToolParameters;
 import io.jenkins.plugins.greyrelease.plan.Problems;
 import io.jenkins.plugins.greyrelease.runtime.NamePatterns;
 import io.jenkins.plugins.greyrelease.step.ArgumentReader;
@@ -44,7 +45,7 @@ public record ToolArgument(DeployTool tool, boolean acceptsSharedConfig, boolean
     }
 
     private static boolean isCommandText(Object value) {
-        return value instanceof CharSequence text && !text.toString().strip().matches("\\w*");
+        return value instanceof CharSequence && ToolParameters.isConfidential(GITOPS.name(), value);
     }
 
     /**
