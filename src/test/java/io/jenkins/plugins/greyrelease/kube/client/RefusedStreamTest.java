@@ -17,6 +17,7 @@ import io.jenkins.plugins.greyrelease.kube.WatchListener;
 import io.jenkins.plugins.greyrelease.kube.WriteOptions;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetSpec;
 import io.jenkins.plugins.greyrelease.runtime.LiveScheduler;
+import io.jenkins.plugins.greyrelease.runtime.TestTimeout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +25,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import okhttp3.mockwebserver.Dispatcher;
 import okhttp3.mockwebserver.MockResponse;
 import okhttp3.mockwebserver.MockWebServer;
@@ -76,30 +78,30 @@ class RefusedStreamTest {
     }
 
     @Test
-    void writeOnRefusedStreamIsRetried() {
+    void writeOnRefusedStreamIsRetried() throws InterruptedException {
         refuse(REFUSED_STREAM, 4);
         server.enqueue(new MockResponse().setBody(configMap("one")));
 
         get(created());
 
-        assertThat(server.getRequestCount()).isEqualTo(5);
+        assertRequests(5);
     }
 
     @Test
-    void repeatedlyRefusedStreamFailsAsUnreachable() {
+    void repeatedlyRefusedStreamFailsAsUnreachable() throws InterruptedException {
         refuse(REFUSED_STREAM, 7);
 
         assertThat(failureOf(created()).reason()).isEqualTo(Reason.UNREACHABLE);
-        assertThat(server.getRequestCount()).isEqualTo(7);
+        assertRequests(7);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {PROTOCOL_ERROR, INTERNAL_ERROR})
-    void possiblyAppliedWriteIsNotRetried(int code) {
+    void possiblyAppliedWriteIsNotRetried(int code) throws InterruptedException {
         refuse(code, 1);
 
         assertThat(failureOf(created()).reason()).isEqualTo(Reason.UNREACHABLE);
-        assertThat(server.getRequestCount()).isEqualTo(1);
+        assertRequests(1);
     }
 
     @Test
@@ -171,6 +173,15 @@ class RefusedStreamTest {
                 .endMetadata()
                 .build();
         return cluster().create(Kind.CONFIG_MAP, one, WriteOptions.FOR_REAL);
+    }
+
+    /** The server counts a request only after it has reset the stream, so the client can see the reset first. */
+    private void assertRequests(int expected) throws InterruptedException {
+        for (int i = 0; i < expected; i++) {
+            assertThat(server.takeRequest(TestTimeout.MINUTES, TimeUnit.MINUTES))
+                    .isNotNull();
+        }
+        assertThat(server.getRequestCount()).isEqualTo(expected);
     }
 
     private void refuse(int code, int times) {
