@@ -105,6 +105,15 @@ public record HelmRevision(JsonNode json) {
                         .noneMatch(hook -> hook.at("/last_run/phase").asText().isEmpty());
     }
 
+    /** Returns the names of the hooks of one kind that Helm has started, but has not seen succeed. */
+    public List<String> unfinishedHooks(String kind) {
+        return Json.elements(json.path("hooks"))
+                .filter(hook -> hook.path("kind").asText().equals(kind))
+                .filter(hook -> !hook.at("/last_run/phase").asText().matches("|Succeeded"))
+                .map(hook -> hook.path("name").asText())
+                .toList();
+    }
+
     private Stream<JsonNode> hooksFor(String event) {
         return Json.elements(json.path("hooks")).filter(hook -> Json.elements(hook.path("events"))
                 .anyMatch(each -> each.asText().equals(event)));

@@ -50,14 +50,17 @@ record ObjectsReader(WorkloadStrategy strategy, FleetMember member, RolloutSetti
                     CompletableFuture<Read<HelmHistory>> helm = capture(journal.flatMap(Journal::helmPlan)
                             .map(plan -> HelmHistory.read(cluster, settings.namespace(), plan.release()))
                             .orElseGet(() -> CompletableFuture.completedFuture(null)));
+                    CompletableFuture<Read<List<String>>> hooks = helm.thenCompose(history -> capture(RunningHooks.find(
+                            cluster, settings.namespace(), history.value().orElse(HelmHistory.EMPTY))));
                     return Futures.all(reads.values())
-                            .thenCombine(helm, (all, history) -> all)
+                            .thenCombine(hooks, (all, running) -> all)
                             .thenCombine(workloads, (all, running) -> {
                                 Map<String, Optional<HasMetadata>> objects = new HashMap<>();
                                 reads.forEach((named, read) ->
                                         read.join().value().ifPresent(live -> objects.put(named, live)));
                                 Optional<KubeException> failure = Stream.concat(
-                                                Stream.<Read<?>>of(found, running, helm.join()), all.stream())
+                                                Stream.<Read<?>>of(found, running, helm.join(), hooks.join()),
+                                                all.stream())
                                         .flatMap(each -> each.failure().stream())
                                         .findFirst();
                                 return new ObjectsSnapshot(
@@ -66,6 +69,7 @@ record ObjectsReader(WorkloadStrategy strategy, FleetMember member, RolloutSetti
                                         objects,
                                         running.value().orElse(List.of()),
                                         helm.join().value(),
+                                        hooks.join().value().orElse(List.of()),
                                         failure);
                             });
                 });

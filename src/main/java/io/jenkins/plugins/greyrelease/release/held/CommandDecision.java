@@ -34,7 +34,30 @@ record CommandDecision(HeldCluster cluster) {
         return awaitEnd()
                 .or(() -> hasEnded
                         ? Optional.empty()
-                        : deletePendingInstall().or(() -> keep(purpose)).or(() -> Optional.of(start(purpose))));
+                        : awaitHooks(purpose)
+                                .or(this::deletePendingInstall)
+                                .or(() -> keep(purpose))
+                                .or(() -> Optional.of(start(purpose))));
+    }
+
+    /**
+     * A repeated upgrade deletes the hooks of the previous attempt, which would interrupt a running migration. Helm 4
+     * also mistakes a terminating hook pod for the new one, and then waits for it until the timeout.
+     */
+    private Optional<RolloutAction> awaitHooks(CommandState.Purpose purpose) {
+        List<String> running = cluster.input().read().runningHooks();
+        if (running.isEmpty()
+                || purpose != CommandState.Purpose.APPLY
+                || cluster.restores()
+                || cluster.command().isEmpty()) {
+            return Optional.empty();
+        }
+        String hook = "the hook " + running.get(0) + " of the previous " + cluster.describe(false);
+        return Optional.of(
+                cluster.hasWaited(cluster.delegation().timeout())
+                        ? new RolloutAction.Failed(
+                                hook + " is still running. Wait for it to finish or delete it, and then try again")
+                        : HeldCluster.poll(hook + " to finish"));
     }
 
     /** Returns the next action until no command can be running. */

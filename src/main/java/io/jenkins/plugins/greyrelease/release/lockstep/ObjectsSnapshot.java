@@ -21,6 +21,7 @@ import java.util.Optional;
  * @param objects the live objects by name, such as {@code service/cart}. An object that could not be read has no entry
  * @param workloads the workloads of the namespace
  * @param helm the history of the Helm release, if the release has one and it could be read
+ * @param runningHooks the unfinished hooks of Helm's newest revision, such as {@code job/migrate}
  * @param failure the first error of the read
  */
 public record ObjectsSnapshot(
@@ -29,9 +30,10 @@ public record ObjectsSnapshot(
         Map<String, Optional<HasMetadata>> objects,
         List<HasMetadata> workloads,
         Optional<HelmHistory> helm,
+        List<String> runningHooks,
         Optional<KubeException> failure) {
     public static final ObjectsSnapshot EMPTY = new ObjectsSnapshot(
-            Optional.empty(), Optional.empty(), Map.of(), List.of(), Optional.empty(), Optional.empty());
+            Optional.empty(), Optional.empty(), Map.of(), List.of(), Optional.empty(), List.of(), Optional.empty());
 
     /** How often the objects are read while the release waits for them. */
     public static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
@@ -39,6 +41,7 @@ public record ObjectsSnapshot(
     public ObjectsSnapshot {
         objects = Map.copyOf(objects);
         workloads = List.copyOf(workloads);
+        runningHooks = List.copyOf(runningHooks);
     }
 
     /** Returns the changes whose objects could be read. */

@@ -247,7 +247,10 @@ class RealHelmTest {
         shop.awaitLog("is paused because of a failure");
 
         RealClusters.answer(release.command(Release.Command.RESUME, "test"));
-        first.endHook(executions, "Succeeded");
+        shop.real.until("the wait for the hook", () -> release.status().contains("waiting for the hook pod/hook"));
+        for (int execution = 1; execution <= executions; execution++) {
+            first.endHook(execution, "Succeeded");
+        }
 
         shop.await(release, RELEASED);
         assertDeployed("v2", 2);
