@@ -108,6 +108,7 @@ class SimulatedFleetTest {
         assertThat(GeneratedApp.imageBefore("registry:5000/shop/cart:2.0")).isEqualTo("registry:5000/shop/cart:before");
         assertThat(GeneratedApp.imageBefore("registry:5000/shop/cart")).isEqualTo("registry:5000/shop/cart:before");
         assertThat(GeneratedApp.imageBefore("cart@sha256:0f")).isEqualTo("cart:before");
+        assertThat(GeneratedApp.imageBefore("cart:before")).isEqualTo("cart:earlier");
     }
 
     @Test

@@ -41,12 +41,14 @@ public record GeneratedApp(String namespace, String name, String container, Stri
 
     /**
      * Returns the image to use as the old version of {@code image}: the same repository with the tag {@code before}.
-     * For example, {@code registry:5000/shop/cart:2.0} gives {@code registry:5000/shop/cart:before}.
+     * For example, {@code registry:5000/shop/cart:2.0} gives {@code registry:5000/shop/cart:before}. If
+     * the image already has that tag, the old version gets the tag {@code earlier}.
      */
     public static String imageBefore(String image) {
         String plain = image.replaceFirst("@.*$", "");
         int colon = plain.lastIndexOf(':');
-        return (colon > plain.lastIndexOf('/') ? plain.substring(0, colon) : plain) + ":before";
+        String repository = colon > plain.lastIndexOf('/') ? plain.substring(0, colon) : plain;
+        return repository + (plain.endsWith(":before") ? ":earlier" : ":before");
     }
 
     /** Creates the app's objects. */
