@@ -8,7 +8,6 @@ import io.jenkins.plugins.greyrelease.pipeline.spi.StepContext;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepFailure;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepHandler;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepRegistry;
-import io.jenkins.plugins.greyrelease.pipeline.spi.Workspace;
 import java.util.Map;
 import java.util.Optional;
 
@@ -32,9 +31,7 @@ final class CodeSteps {
         @Override
         public void start(StepContext context, Map<String, Object> args, StepBody none) {
             String path = String.valueOf(args.get("path"));
-            Optional<String> text = context.build()
-                    .workspace()
-                    .read(Workspace.resolve(context.scope().directory(), path));
+            Optional<String> text = context.build().workspace().read(context.path(path));
             if (text.isEmpty() && context.build().mayHaveMoreFiles()) {
                 context.log(
                         "assumed: " + path

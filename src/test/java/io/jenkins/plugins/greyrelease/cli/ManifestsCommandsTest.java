@@ -61,6 +61,16 @@ class ManifestsCommandsTest {
                         "[nh-a] starting in this cluster: 3 pods");
     }
 
+    @ParameterizedTest
+    @CsvSource({"WORKSPACE, \"deploy/gd9-a\"", "\"other\", \"$WORKSPACE/deploy/gd9-a\"", "pwd() + '/deploy', \"gd9-a\""
+    })
+    void rehearsalFindsManifestsByAbsolutePath(String directory, String path) throws IOException {
+        String file = pipeline("dir(" + directory + ") { " + release("manifests: " + path) + " }");
+
+        assertThat(shell.rehearse(file)).as(shell.out() + shell.err()).isEqualTo(ExitCodes.OK);
+        assertThat(shell.out()).contains("starting in this cluster: 6 pods");
+    }
+
     @Test
     void clusterWithoutManifestsGetsAGeneratedAppAndMissingObjectsAreAssumed() throws IOException {
         Files.delete(dir.resolve("deploy/gd9-a/settings.yaml"));

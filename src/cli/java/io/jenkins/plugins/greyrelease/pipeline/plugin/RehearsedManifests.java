@@ -40,7 +40,7 @@ public final class RehearsedManifests {
     }
 
     private static String existing(StepContext context, String name) {
-        String path = Workspace.resolve(context.scope().directory(), name);
+        String path = context.path(name);
         if (!context.build().workspace().exists(path)) {
             throw new ManifestException(List.of("file or directory '" + name + "' does not exist in the workspace"));
         }
@@ -74,7 +74,7 @@ public final class RehearsedManifests {
         if (varying.isEmpty()) {
             return List.of();
         }
-        String path = Workspace.resolve(context.scope().directory(), varying.get());
+        String path = context.path(varying.get());
         String prefix = path.substring(0, path.indexOf('{'));
         String parent = prefix.substring(0, Math.max(0, prefix.lastIndexOf('/')));
         Pattern pattern = Pattern.compile("\\Q" + ClusterPath.in("\\E([^/]+)\\Q", path) + "\\E(/.*)?");
@@ -89,8 +89,7 @@ public final class RehearsedManifests {
     /** Returns the reason why a rehearsal cannot render a kustomization, if there is one. */
     static Optional<String> whyNotRendered(StepContext context, ManifestSource source) {
         Workspace workspace = context.build().workspace();
-        String path =
-                Workspace.resolve(context.scope().directory(), source.paths().get(0));
+        String path = context.path(source.paths().get(0));
         if (!source.isKustomization() || workspace.isReal() || !workspace.exists(path)) {
             return Optional.empty();
         }

@@ -12,7 +12,6 @@ import io.jenkins.plugins.greyrelease.pipeline.spi.StepBody;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepContext;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepFailure;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepScope;
-import io.jenkins.plugins.greyrelease.pipeline.spi.Workspace;
 import io.jenkins.plugins.greyrelease.pipeline.spi.WrittenFile;
 import io.jenkins.plugins.greyrelease.release.BuildMark;
 import io.jenkins.plugins.greyrelease.release.Release;
@@ -268,13 +267,13 @@ public abstract class StepHost implements StepEnvironment, ApprovalHost {
 
     @Override
     public CompletableFuture<Void> writeFile(String path, String text) {
-        context.build().workspace().write(Workspace.resolve(context.scope().directory(), path), text);
+        context.build().workspace().write(context.path(path), text);
         return CompletableFuture.completedFuture(null);
     }
 
     @Override
     public CompletableFuture<ConfigFiles> readConfig(String path) {
-        String file = Workspace.resolve(context.scope().directory(), path);
+        String file = context.path(path);
         new WrittenFile(context, path).assumeUnchanged();
         Map<String, byte[]> files = context.build().workspace().files(file, ConfigFiles.MAX_BYTES + 1);
         if (files.isEmpty() && !context.build().workspace().exists(file)) {

@@ -22,6 +22,11 @@ public interface StepContext {
 
     PipelineBuild build();
 
+    /** Returns the workspace path of a file that this call names; see {@link Workspace#locate}. */
+    default String path(String name) {
+        return build().workspace().locate(scope().directory(), name);
+    }
+
     /**
      * Whether the run is failing: its result is worse than SUCCESS, or an earlier step has failed in the same block or
      * an enclosing one. The same information is available to a step in Jenkins.

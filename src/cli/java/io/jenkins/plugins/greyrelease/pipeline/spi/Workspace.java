@@ -118,6 +118,15 @@ public final class Workspace {
     }
 
     /**
+     * Like {@link #resolve}, but also accepts an absolute path that starts with the {@link #root} of a rehearsal. In a
+     * real run, the steps have already removed that prefix.
+     */
+    public String locate(String directory, String name) {
+        boolean startsAtRoot = !real && (name.replace('\\', '/') + "/").startsWith(VIRTUAL_ROOT + "/");
+        return startsAtRoot ? resolve("", name.substring(VIRTUAL_ROOT.length())) : resolve(directory, name);
+    }
+
+    /**
      * Reads a text file in any Unicode encoding and strips the byte-order mark. Returns empty if the file does not
      * exist.
      */

@@ -21,7 +21,7 @@ public final class WrittenFile {
     public WrittenFile(StepContext context, String name) {
         this.context = context;
         this.name = name;
-        this.path = Workspace.resolve(context.scope().directory(), name);
+        this.path = context.path(name);
         this.writer = CommandFiles.of(context).writerOf(path);
     }
 

@@ -14,7 +14,6 @@ import io.jenkins.plugins.greyrelease.pipeline.spi.JsonArray;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepContext;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepFailure;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepHandler;
-import io.jenkins.plugins.greyrelease.pipeline.spi.Workspace;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
@@ -163,7 +162,7 @@ final class DataSteps {
             if (args.flag("returnText", false)) {
                 return text;
             }
-            String path = Workspace.resolve(context.scope().directory(), args.text("file", ""));
+            String path = context.path(args.text("file", ""));
             context.build().workspace().write(path, text);
             return null;
         } catch (JsonProcessingException e) {

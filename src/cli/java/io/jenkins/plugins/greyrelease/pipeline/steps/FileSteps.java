@@ -83,7 +83,7 @@ final class FileSteps {
     }
 
     private static String path(StepContext context, CallArguments args, String parameter) {
-        return Workspace.resolve(context.scope().directory(), args.text(parameter, ""));
+        return context.path(args.text(parameter, ""));
     }
 
     /**
@@ -92,7 +92,7 @@ final class FileSteps {
      */
     static String read(StepContext context, String file) {
         WrittenFile written = new WrittenFile(context, file);
-        if (files(context).exists(Workspace.resolve(context.scope().directory(), file))) {
+        if (files(context).exists(context.path(file))) {
             Optional<String> text = written.read();
             if (text.isPresent()) {
                 return text.get();

@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 
 /**
  * A rehearsed step with {@code helm}, {@code deploy} or the commands of {@code gitops}.
@@ -47,7 +46,7 @@ public record ToolStep(
                         .flatMap(pattern -> UnknownFiles.paths(context, pattern).stream())
                         .forEach(name -> new WrittenFile(context, name)
                                 .read()
-                                .ifPresent(text -> texts.put(Workspace.resolve(directory, name), text)));
+                                .ifPresent(text -> texts.put(context.path(name), text)));
             }
             return new ToolStep(
                     args,
@@ -94,6 +93,6 @@ public record ToolStep(
     }
 
     private String path(String name) {
-        return Workspace.resolve(directory, name.replaceFirst("^" + Pattern.quote(workspace.root()) + "/", "/"));
+        return workspace.locate(directory, name);
     }
 }

@@ -21,7 +21,6 @@ import io.jenkins.plugins.greyrelease.pipeline.spi.PipelineListener;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepBody;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepContext;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepRegistry;
-import io.jenkins.plugins.greyrelease.pipeline.spi.Workspace;
 import io.jenkins.plugins.greyrelease.pipeline.spi.WrittenFile;
 import io.jenkins.plugins.greyrelease.pipeline.steps.CommonSteps;
 import io.jenkins.plugins.greyrelease.plan.BadArgumentsException;
@@ -211,9 +210,7 @@ public final class Discovery {
      */
     private static void writeReport(StepContext context, StepTask task) {
         if (task instanceof CapacityAdviceArgs advice) {
-            advice.files().forEach(file -> context.build()
-                    .workspace()
-                    .write(Workspace.resolve(context.scope().directory(), file), ""));
+            advice.files().forEach(file -> context.build().workspace().write(context.path(file), ""));
         }
     }
 

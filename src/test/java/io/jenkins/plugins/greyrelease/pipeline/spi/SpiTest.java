@@ -29,6 +29,17 @@ class SpiTest {
     }
 
     @Test
+    void locatesAbsolutePathsInTheWorkspaceOfARehearsal() {
+        Workspace files = Workspace.inMemory();
+
+        assertThat(files.locate("a", files.root())).isEmpty();
+        assertThat(files.locate("a", files.root() + "/b/c.txt")).isEqualTo("b/c.txt");
+        assertThat(files.locate("a", files.root() + "/../../etc/passwd")).isEqualTo("etc/passwd");
+        assertThat(files.locate("a", files.root() + "2/c.txt")).isEqualTo("workspace2/c.txt");
+        assertThat(files.locate("a", "workspace/c.txt")).isEqualTo("a/workspace/c.txt");
+    }
+
+    @Test
     void hidesDeletedFilesAndFindsDirectories(@org.junit.jupiter.api.io.TempDir Path directory) {
         Workspace files = Workspace.over(directory);
         files.write("a/b.txt", "x");
