@@ -45,7 +45,7 @@ final class SummaryMarkup {
                                                 span(" ")
                                                         .with(code(release.picture()
                                                                 .image()))),
-                                        span(" " + progress(release.picture().clusters()))),
+                                        span(progress(release.picture().clusters()))),
                         p().with(each(open, SummaryMarkup::pendingApproval)),
                         each(release.openClusters(), SummaryMarkup::openCluster));
     }
@@ -63,7 +63,7 @@ final class SummaryMarkup {
                 .count();
         return clusters.isEmpty()
                 ? ""
-                : say("page.clusters-done", "{0} of {1} clusters updated", done, clusters.size());
+                : " – " + say("page.clusters-done", "{0} of {1} clusters updated", done, clusters.size());
     }
 
     private static ContainerTag<?> pendingApproval(Approval approval) {
