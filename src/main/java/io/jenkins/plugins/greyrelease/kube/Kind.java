@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.api.model.ResourceQuota;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
+import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
@@ -48,6 +49,8 @@ public record Kind<T extends HasMetadata>(
     public static final Kind<ReplicaSet> REPLICA_SET = namespaced(ReplicaSet.class, "apps", "v1", "replicasets");
     public static final Kind<StatefulSet> STATEFUL_SET = namespaced(StatefulSet.class, "apps", "v1", "statefulsets");
     public static final Kind<DaemonSet> DAEMON_SET = namespaced(DaemonSet.class, "apps", "v1", "daemonsets");
+    public static final Kind<ControllerRevision> CONTROLLER_REVISION =
+            new Kind<>(ControllerRevision.class, "apps", "v1", "ControllerRevision", "controllerrevisions", true);
     public static final Kind<Pod> POD = namespaced(Pod.class, "", "v1", "pods");
     public static final Kind<Job> JOB = namespaced(Job.class, "batch", "v1", "jobs");
     public static final Kind<CronJob> CRON_JOB = namespaced(CronJob.class, "batch", "v1", "cronjobs");
