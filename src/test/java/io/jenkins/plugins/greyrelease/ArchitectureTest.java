@@ -68,7 +68,7 @@ class ArchitectureTest {
                 .that()
                 .resideInAPackage("..greyrelease.release..")
                 .and()
-                .resideOutsideOfPackage("..release.workload.deployment..")
+                .resideOutsideOfPackages("..release.workload.deployment..", "..release.workload.inplace..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("io.fabric8.kubernetes.api.model.apps..")
@@ -86,10 +86,13 @@ class ArchitectureTest {
                 .that()
                 .resideInAPackage("..greyrelease.release..")
                 .and()
-                .resideOutsideOfPackages("..release.workload.deployment..", "..release.workload.registry..")
+                .resideOutsideOfPackages(
+                        "..release.workload.deployment..",
+                        "..release.workload.inplace..",
+                        "..release.workload.registry..")
                 .should()
                 .dependOnClassesThat()
-                .resideInAPackage("..release.workload.deployment..")
+                .resideInAnyPackage("..release.workload.deployment..", "..release.workload.inplace..")
                 .check(CODE);
     }
 
@@ -104,7 +107,8 @@ class ArchitectureTest {
                         "..release.traffic..",
                         "..release.decide..",
                         "..release.preflight..",
-                        "..release.workload.deployment..")
+                        "..release.workload.deployment..",
+                        "..release.workload.inplace..")
                 .because("a bug in how the release reads a route must not also affect the check for it")
                 .check(CODE);
     }

@@ -10,6 +10,7 @@ import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec.OnFailure;
 import io.jenkins.plugins.greyrelease.release.Timing;
 import io.jenkins.plugins.greyrelease.release.TrafficPolicy;
+import io.jenkins.plugins.greyrelease.release.WorkloadPolicy;
 import io.jenkins.plugins.greyrelease.simulator.SimulatedCluster;
 import io.jenkins.plugins.greyrelease.simulator.fault.ControllerProcess.CrashPoint;
 import java.time.Duration;
@@ -106,6 +107,7 @@ record RandomRelease(
                         ? FailurePolicy.DEFAULT.with(OnFailure.CONTINUE, OnFailure.ROLLBACK, 1)
                         : FailurePolicy.DEFAULT,
                 TrafficPolicy.DEFAULT,
+                WorkloadPolicy.DEFAULT,
                 false,
                 List.of());
     }

@@ -10,6 +10,7 @@ import io.jenkins.plugins.greyrelease.release.PodLimits;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.Timing;
 import io.jenkins.plugins.greyrelease.release.TrafficPolicy;
+import io.jenkins.plugins.greyrelease.release.WorkloadPolicy;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import io.jenkins.plugins.greyrelease.simulator.SimulatedCluster;
 import io.jenkins.plugins.greyrelease.simulator.fault.ControllerProcess.CrashPoint;
@@ -86,6 +87,7 @@ final class RandomTraffic implements RandomScenario {
                         .withSoak(Duration.ofSeconds(random.chance(20) ? 20 : 0)),
                 FailurePolicy.DEFAULT,
                 policy(blueGreen, batches.size(), routed),
+                WorkloadPolicy.DEFAULT,
                 false,
                 List.of());
         int rejectedAt = random.chance(20) ? random.between(1, batches.size()) : Integer.MAX_VALUE;

@@ -2,9 +2,9 @@ package io.jenkins.plugins.greyrelease.disruption;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.jenkins.plugins.greyrelease.disruption.round.NodeFit;
 import io.jenkins.plugins.greyrelease.disruption.round.ResourceAmount;
 import io.jenkins.plugins.greyrelease.disruption.round.RoundTask;
+import io.jenkins.plugins.greyrelease.kube.NodeFit;
 import io.jenkins.plugins.greyrelease.release.snapshot.PodState;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import java.util.ArrayList;
@@ -55,7 +55,7 @@ final class DrainTasks {
                 atOnce.computeIfAbsent(app, snapshot::maxUnavailable);
                 tenants.add(tenant(pod, node, app));
             } else {
-                taken.merge(node, NodeFit.requests(pod.getSpec()), ResourceAmount::plus);
+                taken.merge(node, ResourceAmount.requests(pod.getSpec()), ResourceAmount::plus);
             }
         }
         List<RoundTask.Node> nodes = snapshot.nodes().values().stream()
@@ -71,7 +71,7 @@ final class DrainTasks {
         String name = node.getMetadata().getName();
         boolean open = !NodeLabels.cordoned(node) && NodeHealth.ready(node);
         return new RoundTask.Node(
-                name, rack(node), NodeFit.allocatable(node).minus(taken), drained.contains(name), open);
+                name, rack(node), ResourceAmount.allocatable(node).minus(taken), drained.contains(name), open);
     }
 
     static String rack(Node node) {
@@ -86,7 +86,7 @@ final class DrainTasks {
         return new RoundTask.Tenant(
                 DrainedPods.name(pod),
                 node,
-                NodeFit.requests(pod.getSpec()),
+                ResourceAmount.requests(pod.getSpec()),
                 List.of(app),
                 nodes(pod),
                 spreadsOverRacks(pod),

@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 import io.jenkins.plugins.greyrelease.disruption.CrowdedApp.Missing;
-import io.jenkins.plugins.greyrelease.disruption.round.NodeFit;
+import io.jenkins.plugins.greyrelease.kube.NodeFit;
 import io.jenkins.plugins.greyrelease.release.snapshot.PodState;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;

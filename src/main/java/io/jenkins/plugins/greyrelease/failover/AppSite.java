@@ -4,9 +4,9 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentStatus;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.jenkins.plugins.greyrelease.failover.Placement.Guest;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
-import io.jenkins.plugins.greyrelease.release.workload.deployment.Deployments;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -37,7 +37,7 @@ record AppSite(String cluster, Deployment deployment, Optional<HorizontalPodAuto
      */
     int available() {
         DeploymentStatus status = deployment.getStatus();
-        return status == null || !Deployments.observed(deployment)
+        return status == null || !WorkloadFields.isObserved(deployment)
                 ? 0
                 : Math.min(replicas(), Objects.requireNonNullElse(status.getAvailableReplicas(), 0));
     }

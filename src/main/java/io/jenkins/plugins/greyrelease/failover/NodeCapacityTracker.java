@@ -6,8 +6,8 @@ import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.jenkins.plugins.greyrelease.disruption.NodeHealth;
 import io.jenkins.plugins.greyrelease.disruption.NodeLabels;
-import io.jenkins.plugins.greyrelease.disruption.round.NodeFit;
 import io.jenkins.plugins.greyrelease.disruption.round.ResourceAmount;
+import io.jenkins.plugins.greyrelease.kube.NodeFit;
 import io.jenkins.plugins.greyrelease.kube.Selector;
 import io.jenkins.plugins.greyrelease.release.snapshot.PodState;
 import java.util.ArrayList;
@@ -33,10 +33,10 @@ final class NodeCapacityTracker {
                 .toList();
         pods = capacity.pods().stream().filter(NodeCapacityTracker::runs).toList();
         Map<String, ResourceAmount> taken = new TreeMap<>();
-        pods.forEach(
-                pod -> taken.merge(pod.getSpec().getNodeName(), NodeFit.requests(pod.getSpec()), ResourceAmount::plus));
+        pods.forEach(pod ->
+                taken.merge(pod.getSpec().getNodeName(), ResourceAmount.requests(pod.getSpec()), ResourceAmount::plus));
         free = nodes.stream()
-                .map(node -> NodeFit.allocatable(node)
+                .map(node -> ResourceAmount.allocatable(node)
                         .minus(taken.getOrDefault(node.getMetadata().getName(), ResourceAmount.NONE)))
                 .toArray(ResourceAmount[]::new);
     }
@@ -58,7 +58,7 @@ final class NodeCapacityTracker {
      */
     int place(String namespace, PodTemplateSpec template, int count) {
         PodSpec pod = template.getSpec();
-        ResourceAmount requests = NodeFit.requests(pod);
+        ResourceAmount requests = ResourceAmount.requests(pod);
         boolean[] eligible =
                 allowed.computeIfAbsent(NodeFit.of(pod), this::eligibleNodes).clone();
         boolean apart = NodeFit.hasHostAntiAffinity(pod);

@@ -38,7 +38,9 @@ public record RbacPermission(Kind<?> kind, String resource, List<String> verbs, 
     /** The permission that lets a release apply objects of this kind, and undo that. */
     public static RbacPermission toApply(Kind<?> kind) {
         // A rollback never deletes these kinds.
-        boolean deletes = kind.everywhere() && !kind.equals(Kind.PVC) && !kind.equals(Kind.JOB);
+        boolean deletes = kind.everywhere()
+                && !List.of(Kind.PVC, Kind.JOB, Kind.STATEFUL_SET, Kind.DAEMON_SET)
+                        .contains(kind);
         return toChange(
                 "get create patch" + (deletes ? " delete" : ""), kind, "to apply the manifests and roll them back");
     }

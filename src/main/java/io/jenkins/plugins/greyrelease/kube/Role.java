@@ -45,18 +45,47 @@ public record Role(
                             "list", Kind.DESTINATION_RULE, "to check that Istio routes traffic to the canary"),
                     RbacPermission.to("list", Kind.RESOURCE_QUOTA, "to check the available quota"),
                     RbacPermission.to("get", Kind.PVC, "to check that two pods can share the app's volumes"),
-                    RbacPermission.to(
-                            "get",
-                            Kind.STATEFUL_SET,
-                            "to detect that an app is a StatefulSet, which cannot be released"),
-                    RbacPermission.to(
-                            "get", Kind.DAEMON_SET, "to detect that an app is a DaemonSet, which cannot be released"),
+                    RbacPermission.to("get", Kind.STATEFUL_SET, "to detect that an app is a StatefulSet"),
+                    RbacPermission.to("get", Kind.DAEMON_SET, "to detect that an app is a DaemonSet"),
                     RbacPermission.to("get list watch patch", Kind.HPA, "to pause the autoscaler during the hand-over"),
                     RbacPermission.to("get list watch patch", Kind.SCALED_OBJECT, "to pause KEDA during the hand-over"),
                     RbacPermission.to("list", Kind.VPA, "to check whether a VerticalPodAutoscaler would restart pods"),
                     RbacPermission.toChange("get create patch", Kind.CONFIG_MAP, "to store the release record"),
                     RbacPermission.toChange(
                             "get create patch delete", Kind.LEASE, "to record the owner of the release")));
+
+    /** The role for releasing StatefulSets. Needed in addition to {@link #RELEASE}. */
+    public static final Role STATEFUL_SETS = new Role(
+            "grey-statefulsets",
+            "statefulsets.yaml",
+            List.of("canaryBatch(app: 'statefulset/…')", "rollback(app: 'statefulset/…')"),
+            false,
+            List.of(
+                    RbacPermission.toChange(
+                            "get list watch create patch", Kind.STATEFUL_SET, "to hold and update the app"),
+                    RbacPermission.to("get list watch", Kind.CONTROLLER_REVISION, "to find the versions of the app"),
+                    RbacPermission.to("delete", Kind.POD, "to replace the pods of the app"),
+                    RbacPermission.to("watch", Kind.PDB, "to stay within the disruption budget")));
+
+    /** The role for releasing DaemonSets. Needed in addition to {@link #RELEASE} and {@link #DAEMON_SET_NODES}. */
+    public static final Role DAEMON_SETS = new Role(
+            "grey-daemonsets",
+            "daemonsets.yaml",
+            List.of("canaryBatch(app: 'daemonset/…')", "rollback(app: 'daemonset/…')"),
+            false,
+            List.of(
+                    RbacPermission.toChange(
+                            "get list watch create patch", Kind.DAEMON_SET, "to hold and update the app"),
+                    RbacPermission.to("get list watch", Kind.CONTROLLER_REVISION, "to find the versions of the app"),
+                    RbacPermission.to("delete", Kind.POD, "to replace the pods of the app")));
+
+    /** The cluster-wide part of {@link #DAEMON_SETS}. */
+    public static final Role DAEMON_SET_NODES = new Role(
+            "grey-daemonset-nodes",
+            "daemonset-nodes.yaml",
+            DAEMON_SETS.steps(),
+            true,
+            List.of(RbacPermission.to("list watch", Kind.NODE, "to choose the nodes of each batch")));
 
     /** The role for releases that change configuration. Needed in addition to {@link #RELEASE}. */
     public static final Role CONFIG = new Role(
@@ -486,6 +515,9 @@ public record Role(
     /** All roles. The first is the role that every user needs. Add new roles here. */
     public static final List<Role> ALL = List.of(
             RELEASE,
+            STATEFUL_SETS,
+            DAEMON_SETS,
+            DAEMON_SET_NODES,
             CONFIG,
             MANIFESTS,
             CREATE_NAMESPACES,

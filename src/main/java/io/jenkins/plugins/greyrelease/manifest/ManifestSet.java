@@ -5,13 +5,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.runtime.Hashes;
 import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,20 +30,34 @@ public record ManifestSet(String source, List<HasMetadata> objects) {
         objects = List.copyOf(objects);
     }
 
-    /** Returns the Deployments, which are the workloads that are released in batches. */
-    public List<HasMetadata> deployments() {
-        return objects.stream().filter(Deployment.class::isInstance).toList();
+    /** Returns the workloads that are released in batches. */
+    public List<HasMetadata> releasable() {
+        return objects.stream()
+                .filter(each -> WorkloadKind.of(each).isPresent())
+                .toList();
     }
 
-    public Optional<HasMetadata> deployment(String name) {
-        return deployments().stream()
+    /** Returns the workload with this name. If several kinds share the name, only the first kind can be the app. */
+    public Optional<HasMetadata> app(String name) {
+        return releasable().stream()
                 .filter(each -> each.getMetadata().getName().equals(name))
-                .findFirst();
+                .min(Comparator.comparing(each -> WorkloadKind.of(each).orElseThrow()));
     }
 
-    /** Whether a release sets and pins the images of this object: a Deployment, a Job or a CronJob. */
+    /** Returns the value of the parameter {@code app} for each workload in a namespace that can be the app. */
+    public List<String> apps(String namespace) {
+        return releasable().stream()
+                .filter(each -> namespace.equals(each.getMetadata().getNamespace()))
+                .map(each -> each.getMetadata().getName())
+                .distinct()
+                .map(name ->
+                        WorkloadKind.of(app(name).orElseThrow()).orElseThrow().app(name))
+                .toList();
+    }
+
+    /** Whether a release sets and pins the images of this object: a {@link WorkloadKind}, a Job or a CronJob. */
     public static boolean isWorkload(HasMetadata object) {
-        return object instanceof Deployment || object instanceof Job || object instanceof CronJob;
+        return WorkloadKind.of(object).isPresent() || object instanceof Job || object instanceof CronJob;
     }
 
     /** Returns the objects for which {@link #isWorkload} is true. */

@@ -35,7 +35,8 @@ public final class ObjectContent {
         ObjectNode metadata = content.withObjectProperty("metadata");
         metadata.retain("name", "namespace", "labels", "annotations", "finalizers");
         if (metadata.get("annotations") instanceof ObjectNode annotations) {
-            annotations.remove(List.of(LAST_APPLIED, "deployment.kubernetes.io/revision"));
+            annotations.remove(List.of(
+                    LAST_APPLIED, "deployment.kubernetes.io/revision", "deprecated.daemonset.template.generation"));
             if (annotations.isEmpty()) {
                 metadata.remove("annotations");
             }

@@ -3,6 +3,7 @@ package io.jenkins.plugins.greyrelease.manifest;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import java.util.Objects;
 
 /** Reads the fields that have the same name in all workloads of the API group {@code apps}. */
@@ -22,9 +23,32 @@ public final class WorkloadFields {
         return (LabelSelector) spec(workload, "selector");
     }
 
+    /** Returns {@code spec.replicas}, whose default is 1. For a DaemonSet, returns the number of its nodes. */
+    public static int replicas(HasMetadata workload) {
+        if (workload instanceof DaemonSet) {
+            return status(workload, "desiredNumberScheduled");
+        }
+        return spec(workload, "replicas") instanceof Integer replicas ? replicas : 1;
+    }
+
+    /** Returns a shallow copy of a Deployment or StatefulSet with a different replica count. */
+    public static <T extends HasMetadata> T withReplicas(T workload, int replicas) {
+        return ObjectShape.with(workload, "spec", ObjectShape.with(spec(workload), "replicas", replicas));
+    }
+
     public static int readyReplicas(HasMetadata workload) {
+        return status(workload, workload instanceof DaemonSet ? "numberReady" : "readyReplicas");
+    }
+
+    /** Whether the workload's controller has seen the latest spec. */
+    public static boolean isObserved(HasMetadata workload) {
+        Long generation = workload.getMetadata().getGeneration();
+        return generation == null || status(workload, "observedGeneration") >= generation;
+    }
+
+    private static int status(HasMetadata workload, String field) {
         Object status = ObjectShape.get(workload, "status");
-        return status != null && ObjectShape.get(status, "readyReplicas") instanceof Integer ready ? ready : 0;
+        return status != null && ObjectShape.get(status, field) instanceof Number value ? value.intValue() : 0;
     }
 
     /** Returns a field of {@code spec}, or null if the field is not set. */

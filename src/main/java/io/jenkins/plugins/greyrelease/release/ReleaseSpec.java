@@ -6,9 +6,11 @@ import io.jenkins.plugins.greyrelease.deploy.DeployScripts;
 import io.jenkins.plugins.greyrelease.deploy.DeployTool;
 import io.jenkins.plugins.greyrelease.deploy.HelmChart;
 import io.jenkins.plugins.greyrelease.deploy.HelmRevision;
+import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.manifest.ManifestSet;
 import io.jenkins.plugins.greyrelease.manifest.TemplatePatch;
 import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadKind;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -23,7 +25,7 @@ import java.util.stream.Stream;
  * A release request, which holds the validated arguments of {@code canaryBatch}. All amounts in the request are numbers
  * of pods.
  *
- * @param app name of the Deployment
+ * @param app name of the workload
  * @param namespace the app's namespace in every cluster
  * @param change the new version
  * @param clusters the cluster names in release order, at least one
@@ -43,12 +45,18 @@ public record ReleaseSpec(
         Timing timing,
         FailurePolicy failures,
         TrafficPolicy traffic,
+        WorkloadPolicy workload,
         boolean gitopsHandled,
         List<String> without) {
 
     public ReleaseSpec {
         clusters = List.copyOf(clusters);
         without = List.copyOf(without);
+    }
+
+    /** The kind of the app's workload. */
+    public Kind<HasMetadata> kind() {
+        return workload.kind().kind();
     }
 
     public ReleaseSpec with(Change other) {
@@ -61,10 +69,10 @@ public record ReleaseSpec(
                 .toList();
     }
 
-    /** Returns the request for another Deployment that is released together with the app. It changes no routes. */
-    public ReleaseSpec forFollower(String name, Change own) {
+    /** Returns the request for another workload that is released together with the app. It changes no routes. */
+    public ReleaseSpec forFollower(HasMetadata other, Change own) {
         return new ReleaseSpec(
-                name,
+                other.getMetadata().getName(),
                 namespace,
                 own,
                 clusters,
@@ -73,6 +81,7 @@ public record ReleaseSpec(
                 timing,
                 failures,
                 TrafficPolicy.DEFAULT,
+                workload.with(WorkloadKind.of(other).orElseThrow()),
                 gitopsHandled,
                 without);
     }
@@ -119,7 +128,18 @@ public record ReleaseSpec(
 
     private ReleaseSpec with(Change other, List<String> where, List<String> skipped) {
         return new ReleaseSpec(
-                app, namespace, other, where, batches, limits, timing, failures, traffic, gitopsHandled, skipped);
+                app,
+                namespace,
+                other,
+                where,
+                batches,
+                limits,
+                timing,
+                failures,
+                traffic,
+                workload,
+                gitopsHandled,
+                skipped);
     }
 
     /** The new version of an app. */
@@ -215,9 +235,9 @@ public record ReleaseSpec(
         }
 
         /**
-         * Applies all objects of a set of manifests, and releases every changed Deployment in the same batches.
+         * Applies all objects of a set of manifests, and releases every changed workload in the same batches.
          *
-         * @param app the name of the app's Deployment, which the set must contain
+         * @param app the name of the app's workload, which the set must contain
          * @param acceptsSharedConfig whether a ConfigMap or Secret is allowed to change while running pods read it
          * @param installs whether to create the app in clusters that do not have it
          */
@@ -229,7 +249,7 @@ public record ReleaseSpec(
 
             @Override
             public List<String> images() {
-                return manifests.deployments().stream()
+                return manifests.releasable().stream()
                         .flatMap(each -> PodImages.of(WorkloadFields.template(each)).stream())
                         .distinct()
                         .toList();
@@ -244,10 +264,10 @@ public record ReleaseSpec(
                         installs);
             }
 
-            /** Returns the part of the change that concerns the pod template of the app's own Deployment. */
+            /** Returns the part of the change that concerns the pod template of the app's own workload. */
             @Override
             public Optional<Change> code() {
-                return manifests.deployment(app).map(each -> new Manifest(manifests.source(), each, Optional.empty()));
+                return manifests.app(app).map(each -> new Manifest(manifests.source(), each, Optional.empty()));
             }
         }
 

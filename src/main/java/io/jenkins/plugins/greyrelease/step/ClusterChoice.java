@@ -1,10 +1,10 @@
 package io.jenkins.plugins.greyrelease.step;
 
-import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.KubeException;
 import io.jenkins.plugins.greyrelease.kube.fleet.ClusterSelection;
 import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -21,6 +21,12 @@ public final class ClusterChoice {
      */
     public static CompletableFuture<List<FleetMember>> running(
             Fleet fleet, List<String> requested, String namespace, String app) {
+        return running(fleet, requested, namespace, new AppName(WorkloadKind.DEPLOYMENT, app));
+    }
+
+    /** Like {@link #running(Fleet, List, String, String)}, for a workload of any kind. */
+    public static CompletableFuture<List<FleetMember>> running(
+            Fleet fleet, List<String> requested, String namespace, AppName app) {
         List<FleetMember> selected = fleet.select(requested);
         if (!requested.isEmpty()) {
             return CompletableFuture.completedFuture(selected);
@@ -39,9 +45,9 @@ public final class ClusterChoice {
                 throw new RefusedException(ClusterSelection.NO_CLUSTERS);
             }
             if (list.stream().allMatch(member -> fleet.hidden().contains(member.name()))) {
-                throw new UnknownAppException(
-                        "Deployment " + namespace + "/" + app + " does not exist in any cluster of the fleet "
-                                + fleet.visibleNames() + ". Check the app name and the namespace");
+                throw new UnknownAppException(app.kind().title() + " " + namespace + "/" + app.name()
+                        + " does not exist in any cluster of the fleet " + fleet.visibleNames()
+                        + ". Check the app name and the namespace");
             }
             return requireVisible(fleet, list);
         });
@@ -121,8 +127,8 @@ public final class ClusterChoice {
         return names;
     }
 
-    private static CompletableFuture<Boolean> runs(FleetMember member, String namespace, String app) {
-        return member.cluster().get(Kind.DEPLOYMENT, namespace, app).handle((found, failure) -> {
+    private static CompletableFuture<Boolean> runs(FleetMember member, String namespace, AppName app) {
+        return member.cluster().get(app.kind().kind(), namespace, app.name()).handle((found, failure) -> {
             if (failure instanceof KubeException kube && kube.reason() == KubeException.Reason.NOT_FOUND) {
                 return false;
             }

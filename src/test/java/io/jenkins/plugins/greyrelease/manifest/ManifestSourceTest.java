@@ -123,7 +123,7 @@ class ManifestSourceTest {
 
         assertThat(set.storable()).doesNotContain("horse", "aG9yc2U", "c3RhcGxl");
         assertThat(stored.hash()).isEqualTo(set.hash());
-        assertThat(stored.deployments()).hasSameSizeAs(set.deployments()).isNotEmpty();
+        assertThat(stored.releasable()).hasSameSizeAs(set.releasable()).isNotEmpty();
         assertThat(stored.hasWithheldValues()).isTrue();
         assertThat(set.hasWithheldValues()).isFalse();
     }

@@ -207,7 +207,7 @@ class ManifestsTest {
         String text =
                 deployment("cart").replace("        image:", "        env: [{name: A, value: 8080}]\n        image:");
 
-        assertThatThrownBy(() -> NewDeployment.read("m.yaml", text, "shop", "cart"))
+        assertThatThrownBy(() -> NewDeployment.read("m.yaml", text, "shop", WorkloadKind.DEPLOYMENT, "cart"))
                 .hasMessageContaining("Write \"8080\" in quotes");
         Deployment before = NewDeployment.readLegacy(text, "shop", "cart").orElseThrow();
         assertThat(before.getMetadata().getNamespace()).isEqualTo("shop");

@@ -215,7 +215,8 @@ public final class DecisionSimulation {
                 time.elapsed(),
                 progressedAt,
                 true,
-                "");
+                "",
+                List.of());
         int now = seen.stable().isEmpty()
                 ? 0
                 : DeploymentView.of(seen, new RolloutGoal.Hold(), settings)

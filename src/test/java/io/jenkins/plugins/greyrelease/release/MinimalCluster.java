@@ -98,7 +98,8 @@ public final class MinimalCluster {
                 now,
                 progressedAt,
                 true,
-                "");
+                "",
+                List.of());
     }
 
     void apply(RolloutAction.Write write) {

@@ -94,6 +94,8 @@ public final class RolloutSettingsBuilder {
                 base.podLimits(),
                 base.timing().withProgressDeadline(progressDeadline),
                 base.failures(),
-                traffic);
+                traffic,
+                WorkloadPolicy.DEFAULT,
+                false);
     }
 }

@@ -44,7 +44,9 @@ public final class Run {
                 PodLimits.DEFAULT,
                 Timing.DEFAULT,
                 FailurePolicy.DEFAULT,
-                TrafficPolicy.DEFAULT);
+                TrafficPolicy.DEFAULT,
+                WorkloadPolicy.DEFAULT,
+                false);
     }
 
     public static RolloutSettings surge(RolloutSettings settings) {

@@ -30,6 +30,7 @@ public final class Specs {
     private OnFailure onAbort = OnFailure.ROLLBACK;
     private int maxFailedClusters;
     private TrafficPolicy traffic = TrafficPolicy.DEFAULT;
+    private WorkloadPolicy workload = WorkloadPolicy.DEFAULT;
     private boolean gitopsHandled;
 
     private Specs(String app) {
@@ -161,6 +162,11 @@ public final class Specs {
         return this;
     }
 
+    public Specs workload(WorkloadPolicy value) {
+        workload = value;
+        return this;
+    }
+
     public Specs gitopsHandled(boolean value) {
         gitopsHandled = value;
         return this;
@@ -180,6 +186,7 @@ public final class Specs {
                         .withSoak(soak),
                 FailurePolicy.DEFAULT.with(onFailure, onAbort, maxFailedClusters),
                 traffic,
+                workload,
                 gitopsHandled,
                 List.of());
     }

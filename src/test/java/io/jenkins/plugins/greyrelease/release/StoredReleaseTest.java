@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.manifest.NewDeployment;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadKind;
 import io.jenkins.plugins.greyrelease.release.Release.Command;
 import io.jenkins.plugins.greyrelease.release.ReleaseResult.Outcome;
 import io.jenkins.plugins.greyrelease.release.remote.ReleasesInProgress;
@@ -110,7 +111,7 @@ class StoredReleaseTest {
         String text = Files.readString(Path.of("src/test/resources/stored/manifest/cart.yaml"))
                 .replace("8080}", "'8080'}")
                 .replace("1.10}", "'1.1'}");
-        Deployment asked = NewDeployment.read("cart.yaml", text, Rig.NS, "cart");
+        Deployment asked = (Deployment) NewDeployment.read("cart.yaml", text, Rig.NS, WorkloadKind.DEPLOYMENT, "cart");
         assertThat(asked.getSpec()
                         .getTemplate()
                         .getSpec()

@@ -170,7 +170,7 @@ public final class Invariants {
         String name = view.app().name();
         return name.equals(spec.app())
                 || spec.change().in(view.cluster()) instanceof ReleaseSpec.Change.Apply apply
-                        && apply.manifests().deployment(name).isPresent()
+                        && apply.manifests().app(name).isPresent()
                 || spec.change().in(view.cluster()) instanceof ReleaseSpec.Change.Delegated delegated
                         && isDeployedBy(delegated.tool(), view)
                 || spec.isRollback()

@@ -247,7 +247,10 @@ public final class Discovery {
             return release(
                     context,
                     args,
-                    change.manifests().deployment(args.app()).map(Deployment.class::cast),
+                    change.manifests()
+                            .app(args.app())
+                            .filter(Deployment.class::isInstance)
+                            .map(Deployment.class::cast),
                     InitialObjects.before(cluster, change, args.image()));
         } catch (ManifestException | BadArgumentsException e) {
             // The step reports the error, unless the directory matches the path without belonging to a cluster.
@@ -258,7 +261,10 @@ public final class Discovery {
     private static Optional<Deployment> manifest(StepContext context, CanaryBatchArgs args, String path) {
         Optional<String> text = read(context, path);
         try {
-            return text.map(each -> NewDeployment.read(path, each, args.namespace(), args.app()));
+            return text.map(each -> NewDeployment.read(
+                            path, each, args.namespace(), args.workload().kind(), args.app()))
+                    .filter(Deployment.class::isInstance)
+                    .map(Deployment.class::cast);
         } catch (ManifestException | BadArgumentsException e) {
             if (args.manifest().filter(path::equals).isPresent()) {
                 throw e;

@@ -37,7 +37,7 @@ public record InitialObjects(Optional<String> cluster, List<HasMetadata> objects
      * containers of the app's Deployment get that tag.
      */
     static InitialObjects before(Optional<String> cluster, ReleaseSpec.Change.Apply change, Optional<String> image) {
-        HasMetadata app = change.manifests().deployment(change.app()).orElseThrow();
+        HasMetadata app = change.manifests().app(change.app()).orElseThrow();
         List<String> released = image.map(List::of)
                 .orElseGet(() -> WorkloadFields.template(app).getSpec().getContainers().stream()
                         .map(Container::getImage)

@@ -88,7 +88,7 @@ public final class SimulatedCharts {
                     chart.chart(),
                     render(release.tool().orElseThrow(), chart, server, release.image(), text -> {})
                             .objects());
-            return rendered.deployment(release.app())
+            return rendered.app(release.app())
                     .filter(app -> app instanceof Deployment
                             && !PodTemplateField.containers(app).isEmpty())
                     .map(Deployment.class::cast)

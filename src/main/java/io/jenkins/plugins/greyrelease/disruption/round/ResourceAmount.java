@@ -1,5 +1,12 @@
 package io.jenkins.plugins.greyrelease.disruption.round;
 
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.jenkins.plugins.greyrelease.kube.PodResources;
+import java.math.BigDecimal;
+import java.util.Map;
+
 /**
  * An amount of resources, such as the capacity of a node or the resource requests of a pod.
  *
@@ -7,6 +14,7 @@ package io.jenkins.plugins.greyrelease.disruption.round;
  * @param pods the number of pod slots
  */
 public record ResourceAmount(long milliCpu, long memory, long pods) {
+    private static final long DEFAULT_MAX_PODS = 110;
     public static final ResourceAmount NONE = new ResourceAmount(0, 0, 0);
 
     public ResourceAmount plus(ResourceAmount other) {
@@ -26,5 +34,37 @@ public record ResourceAmount(long milliCpu, long memory, long pods) {
         return (request.milliCpu == 0 || request.milliCpu <= milliCpu)
                 && (request.memory == 0 || request.memory <= memory)
                 && request.pods <= pods;
+    }
+
+    /** Returns the pod's resource requests as the scheduler counts them. */
+    public static ResourceAmount requests(PodSpec pod) {
+        Map<String, BigDecimal> requests = PodResources.requests(pod);
+        return new ResourceAmount(
+                requests.getOrDefault("cpu", BigDecimal.ZERO)
+                        .multiply(BigDecimal.valueOf(1000))
+                        .longValue(),
+                requests.getOrDefault("memory", BigDecimal.ZERO).longValue(),
+                1);
+    }
+
+    /** Returns the node's allocatable resources. The resource requests of the pods on the node are not subtracted. */
+    public static ResourceAmount allocatable(Node node) {
+        Map<String, Quantity> allocatable =
+                node.getStatus() == null || node.getStatus().getAllocatable() == null
+                        ? Map.of()
+                        : node.getStatus().getAllocatable();
+        return new ResourceAmount(
+                amount(allocatable.get("cpu"), 1000),
+                amount(allocatable.get("memory"), 1),
+                allocatable.containsKey("pods") ? amount(allocatable.get("pods"), 1) : DEFAULT_MAX_PODS);
+    }
+
+    /** Scales a quantity by {@code unit}: 250m of CPU with a unit of 1000 is 250. */
+    private static long amount(Quantity quantity, long unit) {
+        return quantity == null
+                ? 0
+                : quantity.getNumericalAmount()
+                        .multiply(BigDecimal.valueOf(unit))
+                        .longValue();
     }
 }

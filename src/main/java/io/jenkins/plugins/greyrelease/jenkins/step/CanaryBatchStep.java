@@ -70,6 +70,24 @@ public final class CanaryBatchStep extends NewVersionStep {
         set("install", install);
     }
 
+    public Object getFirstNodes() {
+        return given("firstNodes");
+    }
+
+    @DataBoundSetter
+    public void setFirstNodes(Object firstNodes) {
+        set("firstNodes", firstNodes);
+    }
+
+    public Object getTopologyKey() {
+        return given("topologyKey");
+    }
+
+    @DataBoundSetter
+    public void setTopologyKey(Object topologyKey) {
+        set("topologyKey", topologyKey);
+    }
+
     public Object getBatches() {
         return given("batches");
     }

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.api.model.discovery.v1.Endpoint;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointBuilder;
@@ -38,6 +39,15 @@ final class CacheTrimmer {
     private static Pod pod(Pod pod) {
         Pod trimmed = new Pod();
         trimmed.setMetadata(meta(pod.getMetadata()));
+        if (pod.getSpec() != null
+                && trimmed.getMetadata().getOwnerReferences().stream()
+                        .anyMatch(owner -> "DaemonSet".equals(owner.getKind()))) {
+            // Until the pod is scheduled, only its affinity names its node.
+            PodSpec spec = new PodSpec();
+            spec.setNodeName(pod.getSpec().getNodeName());
+            spec.setAffinity(spec.getNodeName() == null ? pod.getSpec().getAffinity() : null);
+            trimmed.setSpec(spec);
+        }
         PodStatus original = pod.getStatus();
         if (original != null) {
             PodStatus status = new PodStatus();
@@ -59,6 +69,7 @@ final class CacheTrimmer {
         meta.setResourceVersion(original.getResourceVersion());
         meta.setCreationTimestamp(original.getCreationTimestamp());
         meta.setDeletionTimestamp(original.getDeletionTimestamp());
+        meta.setDeletionGracePeriodSeconds(original.getDeletionGracePeriodSeconds());
         meta.setLabels(original.getLabels());
         meta.setOwnerReferences(Objects.requireNonNullElse(original.getOwnerReferences(), List.of()));
         return meta;

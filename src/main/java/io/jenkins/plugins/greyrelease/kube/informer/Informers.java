@@ -33,7 +33,7 @@ public final class Informers {
 
     /**
      * Returns the cache for a kind and namespace, and opens it on first use. Each call must be paired with one
-     * {@link #release}.
+     * {@link #release}. The namespace is ignored for a cluster-scoped kind.
      */
     public <T extends HasMetadata> Reflector<T> acquire(Cluster cluster, Kind<T> kind, String namespace) {
         return acquire(cluster, kind, namespace, Selector.EVERYTHING);
@@ -45,13 +45,13 @@ public final class Informers {
         Objects.requireNonNull(namespace, "namespace");
         Reflector<T> opened;
         synchronized (this) {
-            Key key = new Key(cluster, kind, namespace, selector);
+            Key key = new Key(cluster, kind, kind.namespaced() ? namespace : "", selector);
             Shared shared = open.get(key);
             if (shared != null) {
                 shared.users++;
                 return cast(shared.reflector);
             }
-            opened = new Reflector<>(cluster, kind, namespace, selector, scheduler, ids);
+            opened = new Reflector<>(cluster, kind, kind.namespaced() ? namespace : null, selector, scheduler, ids);
             open.put(key, new Shared(opened));
         }
         opened.start();
@@ -67,7 +67,7 @@ public final class Informers {
     public void release(Cluster cluster, Kind<?> kind, String namespace, LabelSelector selector) {
         Shared last;
         synchronized (this) {
-            Key key = new Key(cluster, kind, namespace, selector);
+            Key key = new Key(cluster, kind, kind.namespaced() ? namespace : "", selector);
             Shared shared = open.get(key);
             if (shared == null) {
                 throw new IllegalStateException("cache " + key + " was released more often than it was acquired");

@@ -177,8 +177,8 @@ public final class ClusterRollout {
         } else if (lease == null && !(goal instanceof RolloutGoal.Hold)) {
             lease = new LeaseKeeper(context.cluster(), spec, process.holder() + "/" + release, process, serial);
             reachability.onWriteAttempt("acquiring the Lease of " + spec.app());
-            releasePrefetch =
-                    AppInformers.prefetch(process.strategy(), context.cluster(), process.informers(), spec.namespace());
+            releasePrefetch = AppInformers.prefetch(
+                    process.strategy(spec), context.cluster(), process.informers(), spec.namespace());
             lease.acquire(this::leaseChanged, this::leaseFailed).thenRun(this::acquired);
         } else if (epoch > 0) {
             startReconciler();
@@ -339,7 +339,7 @@ public final class ClusterRollout {
     /** Returns a label selector for the pods of one version. The selector matches nothing until those pods exist. */
     public String selector(Track track) {
         return reconciler == null
-                ? AppInformers.selector(process.strategy(), context.selector(), "")
+                ? AppInformers.selector(process.strategy(spec), context.selector(), "")
                 : reconciler.selector(track);
     }
 
@@ -437,7 +437,7 @@ public final class ClusterRollout {
 
     private CompletableFuture<Void> sweepJournals(boolean hasJournal) {
         return hasJournal
-                ? new JournalSweep(process.strategy(), context.cluster(), spec)
+                ? new JournalSweep(process.strategy(spec), context.cluster(), spec)
                         .run()
                         .thenComposeAsync(done -> sweepConfig(), serial)
                 : sweepConfig();
@@ -445,7 +445,7 @@ public final class ClusterRollout {
 
     private CompletableFuture<Void> sweepConfig() {
         return readsConfig() && context.refusal().isEmpty()
-                ? new ConfigSweep(process.strategy(), context.cluster(), spec)
+                ? new ConfigSweep(process.strategy(spec), context.cluster(), spec)
                         .run()
                         .thenComposeAsync(done -> free(), serial)
                 : free();
@@ -521,7 +521,7 @@ public final class ClusterRollout {
      */
     private void readEpoch() {
         context.cluster()
-                .get(process.strategy().kind(), spec.namespace(), spec.app())
+                .get(process.strategy(spec).kind(), spec.namespace(), spec.app())
                 .whenComplete((stable, failure) -> serial.execute(() -> {
                     if (closed || epoch > 0) {
                         return;
@@ -574,7 +574,7 @@ public final class ClusterRollout {
                             "no-template",
                             "the " + (revert ? "old" : "new") + " version of " + spec.app() + " in " + context.name()
                                     + " is no longer in the "
-                                    + process.strategy().kind().kind()
+                                    + process.strategy(spec).kind().kind()
                                     + "'s revision history. To deploy that version, start a release with its image"));
             return;
         }

@@ -5,6 +5,7 @@ import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction.End;
 import io.jenkins.plugins.greyrelease.release.action.RolloutGoal;
+import io.jenkins.plugins.greyrelease.release.preflight.Preflight;
 import io.jenkins.plugins.greyrelease.release.preflight.ProcessContext;
 import io.jenkins.plugins.greyrelease.release.state.KubeCalls;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
@@ -74,14 +75,7 @@ final class DeferredPreflight {
         } else if (!(goal instanceof RolloutGoal.Hold)) {
             // If a registry did not have the image last time, preflight checks that registry again.
             request(
-                    process.strategy()
-                            .preflight(
-                                    context.member(),
-                                    spec,
-                                    release,
-                                    process.imageSources(),
-                                    process.traffic(),
-                                    process.deployer()),
+                    new Preflight(context.member(), spec, release, process.imageSources(), process).check(),
                     "preflight",
                     result -> onResult(result, goal),
                     reason -> onRejected(reason, goal));
@@ -103,7 +97,7 @@ final class DeferredPreflight {
      */
     private void rollBack(RolloutGoal goal) {
         request(
-                process.strategy().find(context.cluster(), spec.namespace(), spec.app()),
+                process.strategy(spec).find(context.cluster(), spec.namespace(), spec.app()),
                 "read " + spec.app(),
                 found -> found.filter(this::isLocked)
                         .ifPresentOrElse(stable -> resume(stable, goal), () -> untouched("")),
@@ -124,7 +118,7 @@ final class DeferredPreflight {
 
     private void resume(HasMetadata stable, RolloutGoal goal) {
         request(
-                process.strategy().inProgress(context.member(), localSpec(), stable),
+                process.strategy(spec).inProgress(context.member(), localSpec(), stable),
                 "read " + spec.app(),
                 callback::opened,
                 reason -> onRejected(reason, goal));
@@ -139,7 +133,7 @@ final class DeferredPreflight {
             callback.opened(RolloutContext.ready(context.member(), spec, ready));
         } else if (result instanceof PreflightResult.Done done) {
             request(
-                    process.strategy().ended(context.member(), localSpec(), done.stable(), false),
+                    process.strategy(spec).ended(context.member(), localSpec(), done.stable(), false),
                     "read " + spec.app(),
                     callback::opened,
                     reason -> onRejected(reason, goal));

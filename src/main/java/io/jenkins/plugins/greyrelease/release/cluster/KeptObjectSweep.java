@@ -77,7 +77,7 @@ record KeptObjectSweep(ProcessContext process, Cluster cluster, ReleaseSpec spec
         return KubeCalls.find(cluster, object.kind(), spec.namespace(), object.name())
                 .thenCompose(found -> found.filter(
                                 live -> KeptObject.wasKept(live) && KeptObject.belongsTo(plan.release(), live))
-                        .map(live -> process.strategy()
+                        .map(live -> process.strategy(spec)
                                 .find(cluster, spec.namespace(), spec.app())
                                 .thenCompose(app -> HelmHistory.read(cluster, spec.namespace(), plan.release())
                                         .thenCompose(history ->

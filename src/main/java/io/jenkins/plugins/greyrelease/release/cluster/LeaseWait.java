@@ -101,7 +101,7 @@ final class LeaseWait {
 
     private void poll(String holder) {
         context.cluster()
-                .get(process.strategy().kind(), spec.namespace(), spec.app())
+                .get(process.strategy(spec).kind(), spec.namespace(), spec.app())
                 .whenComplete((stable, failure) -> serial.execute(() -> {
                     if (closed) {
                         return;

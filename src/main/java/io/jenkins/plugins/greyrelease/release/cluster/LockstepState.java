@@ -32,7 +32,7 @@ import java.util.stream.Collectors;
 
 /**
  * Keeps what a {@link RolloutReconciler} needs for a {@link LockstepDecision}: the journal, the other objects, and the
- * caches of the other Deployments. It does nothing for a release that changes only the app's pod template.
+ * caches of the other workloads. It does nothing for a release that changes only the app's pod template.
  *
  * <p>Confined to the release's executor.
  */
@@ -87,7 +87,7 @@ final class LockstepState {
     }
 
     /**
-     * Detects a journal from the app's Deployment. A process that only rolls back a release knows nothing else about
+     * Detects a journal from the app's workload. A process that only rolls back a release knows nothing else about
      * it.
      */
     void note(AppObjects app) {
@@ -110,9 +110,7 @@ final class LockstepState {
             return CompletableFuture.completedFuture(Live.NOTHING);
         }
         CompletableFuture<Optional<ObjectsSnapshot>> read = stale || polls
-                ? new ObjectsReader(process.strategy(), context.member(), settings)
-                        .read(objects)
-                        .thenApply(Optional::of)
+                ? new ObjectsReader(context.member(), settings).read(objects).thenApply(Optional::of)
                 : CompletableFuture.completedFuture(Optional.empty());
         return Futures.all(followers.entrySet().stream()
                         .filter(each -> each.getValue().informers().synced())
@@ -124,7 +122,7 @@ final class LockstepState {
                                 all, apps.stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue))));
     }
 
-    /** Stores the objects that were read, and starts watching the journal's Deployments. */
+    /** Stores the objects that were read, and starts watching the journal's workloads. */
     void accept(Live live) {
         live.objects().ifPresent(read -> {
             objects = read;
@@ -135,11 +133,11 @@ final class LockstepState {
     }
 
     private void watch(Follower follower) {
-        followers.computeIfAbsent(follower.name(), name -> {
+        followers.computeIfAbsent(follower.named(), name -> {
             ProgressClock progress = new ProgressClock();
             progress.reset(now());
-            AppInformers.Shared shared =
-                    new AppInformers.Shared(process.strategy(), process.informers(), process.traffic());
+            AppInformers.Shared shared = new AppInformers.Shared(
+                    process.strategies().of(follower.kind()), process.informers(), process.traffic());
             return new Member(
                     new AppInformers(
                             shared,
@@ -163,7 +161,7 @@ final class LockstepState {
             Optional<Live> live,
             Predicate<RolloutAction.Write> rejected) {
         if (!active) {
-            return process.strategy().next(app, goal, settings);
+            return process.strategy(settings).next(app, goal, settings);
         }
         boolean isComplete = !stale
                 && followers.entrySet().stream()
@@ -197,16 +195,17 @@ final class LockstepState {
                 .filter(stable -> app.hasLiveStable())
                 .flatMap(stable -> HeldRelease.journal(stable, settings.release(), input));
         if (journal.isEmpty()) {
-            return LockstepDecision.next(process.strategy(), app, goal, settings, input);
+            return LockstepDecision.next(process.strategies(), app, goal, settings, input);
         }
         if (journal.get().hasCaptured()
                 && context.journal().filter(Journal::hasCaptured).isEmpty()) {
             onCaptured.accept(journal.get());
             return new RolloutAction.Wait("the new pod templates to be read", SYNC_DELAY);
         }
-        RolloutView view = process.strategy().decide(app, goal, settings).view();
+        RolloutView view =
+                process.strategy(settings).decide(app, goal, settings).view();
         return HeldRelease.next(
-                process.strategy(), view, journal.get(), input, commands.note(view, journal.get(), objects));
+                process.strategies(), view, journal.get(), input, commands.note(view, journal.get(), objects));
     }
 
     /** Whether the objects have been applied and only pods remain to be moved. */

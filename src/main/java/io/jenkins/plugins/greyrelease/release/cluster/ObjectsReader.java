@@ -12,7 +12,6 @@ import io.jenkins.plugins.greyrelease.release.objects.Journal;
 import io.jenkins.plugins.greyrelease.release.objects.ObjectKinds;
 import io.jenkins.plugins.greyrelease.release.state.KubeCalls;
 import io.jenkins.plugins.greyrelease.release.state.RolloutSettings;
-import io.jenkins.plugins.greyrelease.release.workload.WorkloadStrategy;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -24,7 +23,7 @@ import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /** Reads an {@link ObjectsSnapshot} from the API server. */
-record ObjectsReader(WorkloadStrategy strategy, FleetMember member, RolloutSettings settings) {
+record ObjectsReader(FleetMember member, RolloutSettings settings) {
     /** The result of one read. */
     private record Read<T>(Optional<T> value, Optional<KubeException> failure) {}
 
@@ -38,7 +37,7 @@ record ObjectsReader(WorkloadStrategy strategy, FleetMember member, RolloutSetti
         Cluster cluster = member.cluster();
         String name = Journal.secretName(settings.app(), settings.release());
         CompletableFuture<Read<List<HasMetadata>>> workloads =
-                capture(strategy.workloads(cluster, settings.namespace()));
+                capture(KubeCalls.workloads(cluster, settings.namespace()));
         return capture(KubeCalls.find(cluster, Kind.SECRET, settings.namespace(), name))
                 .thenCompose(found -> {
                     Optional<Secret> secret = found.value().flatMap(each -> each);

@@ -107,7 +107,7 @@ final class RolloutReconciler {
     RolloutReconciler(RolloutContext context, LeaseKeeper lease, RolloutSettings settings, Dependencies dependencies) {
         ProcessContext process = dependencies.process();
         this.cluster = context.cluster();
-        WorkloadStrategy strategy = process.strategy();
+        WorkloadStrategy strategy = process.strategy(settings);
         this.settings = settings;
         this.scheduler = process.scheduler();
         this.serial = dependencies.serial();

@@ -24,8 +24,7 @@ public final class CheckProgressDecision {
         WorkloadEdit edit = view.edit();
         ReleaseLabels.OF_CHECKS.forEach(edit::without);
         wanted.labels().forEach(edit::label);
-        return Optional.of(
-                edit.write("recording on Deployment " + view.settings().app() + " that " + describe(wanted, stored)));
+        return Optional.of(edit.write("recording on " + view.settings().title() + " that " + describe(wanted, stored)));
     }
 
     private static String describe(CheckProgress wanted, CheckProgress stored) {

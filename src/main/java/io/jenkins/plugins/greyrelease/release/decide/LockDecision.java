@@ -50,7 +50,7 @@ public final class LockDecision {
         if (view.goal() instanceof RolloutGoal.Pause pause) {
             lock.label(ReleaseLabels.PAUSED, pause.label());
         }
-        return lock.write("locking Deployment " + view.settings().app() + " for release "
+        return lock.write("locking " + view.settings().title() + " for release "
                 + view.settings().release());
     }
 
@@ -75,7 +75,7 @@ public final class LockDecision {
         return Optional.of(
                 AutoscalerDecision.frozen(view)
                         ? labelled(view, ReleasePhase.BACK)
-                                .write("locking Deployment " + view.settings().app()
+                                .write("locking " + view.settings().title()
                                         + " again, because its autoscaler is still frozen")
                         : new Reached(
                                 End.OLD,
@@ -162,5 +162,22 @@ public final class LockDecision {
                 .label(ReleaseLabels.UNAVAILABLE, settings.surgeLimits().unavailableLabel())
                 .label(ReleaseLabels.DESIRED, desired)
                 .label(ReleaseLabels.WROTE, view.requested().stable());
+    }
+
+    /** Returns the action for a workload that has finished but must keep its lock; see {@link RolloutGoal#keepsLock}. */
+    public static Optional<RolloutAction> keep(RolloutView view) {
+        // Check the labels instead of the cluster's target state. If a rollback is requested while the stable
+        // Deployment is adopting the canary's pods, the cluster completes the update to the new version and then rolls
+        // back.
+        boolean rolledBack = view.rollsBack() || view.settings().revert();
+        if (view.goal() instanceof RolloutGoal.Promote && view.goal().keepsLock() && !rolledBack) {
+            return Optional.of(new Wait("the app to be locked in the next cluster", Duration.ZERO));
+        }
+        return view.goal().keepsLock() && rolledBack
+                ? Optional.of(new Reached(
+                        End.RETURNED,
+                        view.settings().app() + " is running the old version again, and stays locked until the"
+                                + " rollback is recorded in every cluster of the release"))
+                : Optional.empty();
     }
 }

@@ -29,7 +29,7 @@ final class PauseDecision {
         }
         return Optional.of(view.edit()
                 .label(ReleaseLabels.PAUSED, pause.label())
-                .write("recording on Deployment " + view.settings().app() + " that release "
+                .write("recording on " + view.settings().title() + " that release "
                         + view.settings().release() + " is "
                         + PauseReason.read(pause.label())
                                 .map(PauseReason::describe)
@@ -83,7 +83,7 @@ final class PauseDecision {
                 pause.get().cause() == PauseReason.Cause.FAILURE ? pods.acceptFailures() : Optional.empty();
         return accepted.or(() -> Optional.of(view.edit()
                 .without(ReleaseLabels.PAUSED)
-                .write("recording on Deployment " + view.settings().app() + " that release "
+                .write("recording on " + view.settings().title() + " that release "
                         + view.settings().release() + " has resumed")));
     }
 }

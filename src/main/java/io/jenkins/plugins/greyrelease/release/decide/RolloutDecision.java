@@ -80,8 +80,9 @@ public final class RolloutDecision {
         }
         return view.edit()
                 .without(ReleaseLabels.ASKED)
-                .write("removing label " + ReleaseLabels.ASKED + " from Deployment "
-                        + view.settings().app() + ". The label holds a user's command that has already been processed");
+                .write("removing label " + ReleaseLabels.ASKED + " from "
+                        + view.settings().title()
+                        + ". The label holds a user's command that has already been processed");
     }
 
     private static RolloutAction towards(WorkloadDecision pods) {

@@ -70,18 +70,25 @@ final class ClusterStartEvents {
         if (goal instanceof RolloutGoal.Grow grow && !reverts) {
             boolean starts = !(rollout.goal() instanceof RolloutGoal.Grow before) || before.batch() != grow.batch();
             if (starts && progress.reached() < grow.batch()) {
-                publisher.emit(
-                        Kind.BATCH_STARTED,
-                        cluster,
-                        grow.batch(),
-                        Message.of(
-                                "release.batch-started",
-                                "starting batch {0}: scaling the canary to {1} of {2} pods",
-                                grow.batch(),
-                                grow.canary(),
-                                progress.desired()));
+                publisher.emit(Kind.BATCH_STARTED, cluster, grow.batch(), batchStarted(grow, progress.desired()));
             }
         }
+    }
+
+    private Message batchStarted(RolloutGoal.Grow grow, int desired) {
+        return spec.workload().kind().updatesInPlace()
+                ? Message.of(
+                        "release.batch-started-in-place",
+                        "starting batch {0}: updating {1} of {2} pods",
+                        grow.batch(),
+                        grow.canary(),
+                        desired)
+                : Message.of(
+                        "release.batch-started",
+                        "starting batch {0}: scaling the canary to {1} of {2} pods",
+                        grow.batch(),
+                        grow.canary(),
+                        desired);
     }
 
     /** Corrects the start details, which were only a prediction if another tool applies the new version. */

@@ -54,7 +54,7 @@ public final class ReleaseEngine implements Releases {
                 extensions,
                 holder + "/" + ids.next(8),
                 ProcessProof.NONE,
-                WorkloadStrategies.DEFAULT,
+                WorkloadStrategies.ALL,
                 Deployer.NONE);
     }
 
@@ -77,7 +77,7 @@ public final class ReleaseEngine implements Releases {
                 process.extensions(),
                 process.holder(),
                 proof,
-                process.strategy(),
+                process.strategies(),
                 process.deployer()));
     }
 

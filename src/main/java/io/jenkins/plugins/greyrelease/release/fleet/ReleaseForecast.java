@@ -82,7 +82,7 @@ public record ReleaseForecast(
                 extensions,
                 "plan",
                 ProcessProof.NONE,
-                WorkloadStrategies.DEFAULT,
+                WorkloadStrategies.ALL,
                 Deployer.NONE);
     }
 

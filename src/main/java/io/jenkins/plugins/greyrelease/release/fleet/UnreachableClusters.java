@@ -34,7 +34,7 @@ final class UnreachableClusters {
                 .toList();
         this.spec = open.state().spec();
         this.scheduler = parts.process().scheduler();
-        this.strategy = parts.process().strategy();
+        this.strategy = parts.process().strategy(spec);
         this.serial = parts.serial();
         this.owner = parts.owner();
     }

@@ -208,8 +208,7 @@ record HeldApply(HeldCluster cluster) {
                     cluster.journal().helmPlan().isPresent() ? ReleaseEvent.Kind.WROTE : ReleaseEvent.Kind.WARNING);
         }
         Journal captured = cluster.journal()
-                .withCaptured(cluster.locked()
-                        .collect(Collectors.toMap(each -> each.settings().app(), HeldMember::template)));
+                .withCaptured(cluster.locked().collect(Collectors.toMap(HeldMember::named, HeldMember::template)));
         return new ApplyDecision(app.view(), cluster.input().read(), cluster.mark())
                 .store(captured, "the new pod templates", true)
                 .orElseThrow();

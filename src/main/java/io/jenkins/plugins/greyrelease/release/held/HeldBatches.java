@@ -2,6 +2,7 @@ package io.jenkins.plugins.greyrelease.release.held;
 
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction;
 import io.jenkins.plugins.greyrelease.release.action.RolloutGoal;
+import io.jenkins.plugins.greyrelease.release.action.WorkloadEdit;
 import io.jenkins.plugins.greyrelease.release.lockstep.MemberWrites;
 import io.jenkins.plugins.greyrelease.release.objects.AppliedBy;
 import io.jenkins.plugins.greyrelease.release.objects.Follower;
@@ -69,7 +70,7 @@ record HeldBatches(HeldCluster cluster) {
     static RolloutAction foreignChange(HeldCluster cluster) {
         return new RolloutAction.Stop(
                 "helm",
-                cluster.foreignChange() + ". The Deployments stay paused. Roll back, and then start a new release");
+                cluster.foreignChange() + ". The workloads stay paused. Roll back, and then start a new release");
     }
 
     private RolloutAction follow(HeldMember follower) {
@@ -138,7 +139,9 @@ record HeldBatches(HeldCluster cluster) {
     private RolloutAction finish(HeldMember follower) {
         if (!follower.changes()) {
             return follower.write(
-                    follower.hold().set(follower.edit().clean().edited(), false),
+                    new WorkloadEdit(follower.strategy().kind(), follower.hold().set(follower.workload(), false))
+                            .clean()
+                            .edited(),
                     "unpausing and unlocking " + follower.named() + ", whose pods were not replaced");
         }
         RolloutAction action = follower.next(new RolloutGoal.Promote());

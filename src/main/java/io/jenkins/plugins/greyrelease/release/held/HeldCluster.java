@@ -16,7 +16,7 @@ import io.jenkins.plugins.greyrelease.release.snapshot.AppSnapshot;
 import io.jenkins.plugins.greyrelease.release.snapshot.RolloutView;
 import io.jenkins.plugins.greyrelease.release.state.RolloutSettings;
 import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
-import io.jenkins.plugins.greyrelease.release.workload.WorkloadStrategy;
+import io.jenkins.plugins.greyrelease.release.workload.Strategies;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 
 /** The state of a release that another tool applies, in one cluster. */
 record HeldCluster(
+        Strategies strategies,
         HeldMember app,
         List<HeldMember> followers,
         RolloutGoal goal,
@@ -34,7 +35,7 @@ record HeldCluster(
         CommandResult result) {
 
     static HeldCluster of(
-            WorkloadStrategy strategy,
+            Strategies strategies,
             RolloutView view,
             Journal journal,
             LockstepDecision.Input input,
@@ -43,10 +44,10 @@ record HeldCluster(
         RolloutSettings settings = view.settings();
         List<HeldMember> followers = new ArrayList<>();
         for (Follower each : journal.followers()) {
-            AppSnapshot snapshot = input.followers().get(each.name());
+            AppSnapshot snapshot = input.followers().get(each.named());
             if (snapshot != null && snapshot.hasLiveStable()) {
                 followers.add(new HeldMember(
-                        strategy,
+                        strategies.of(each.kind()),
                         snapshot,
                         each.settings(settings, settings.revert()),
                         each.oldTemplate(),
@@ -55,13 +56,13 @@ record HeldCluster(
             }
         }
         HeldMember app = new HeldMember(
-                strategy,
+                strategies.of(view.stable()),
                 view.snapshot(),
                 settings,
                 delegation.oldTemplate(),
                 delegation.newTemplate(),
                 journal.workload());
-        return new HeldCluster(app, followers, view.goal(), journal, input, result);
+        return new HeldCluster(strategies, app, followers, view.goal(), journal, input, result);
     }
 
     RolloutSettings settings() {

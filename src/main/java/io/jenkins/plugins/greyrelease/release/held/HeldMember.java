@@ -71,7 +71,7 @@ record HeldMember(
     }
 
     WorkloadHold hold() {
-        return strategy.hold().orElseThrow();
+        return strategy.hold();
     }
 
     RolloutView view() {

@@ -15,7 +15,7 @@ import io.jenkins.plugins.greyrelease.release.state.HoldState;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.RolloutSettings;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
-import io.jenkins.plugins.greyrelease.release.workload.WorkloadStrategy;
+import io.jenkins.plugins.greyrelease.release.workload.Strategies;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -53,12 +53,12 @@ public final class HeldRelease {
     }
 
     public static RolloutAction next(
-            WorkloadStrategy strategy,
+            Strategies strategies,
             RolloutView view,
             Journal journal,
             LockstepDecision.Input input,
             CommandResult result) {
-        return new HeldRelease(HeldCluster.of(strategy, view, journal, input, result)).next();
+        return new HeldRelease(HeldCluster.of(strategies, view, journal, input, result)).next();
     }
 
     private RolloutAction next() {

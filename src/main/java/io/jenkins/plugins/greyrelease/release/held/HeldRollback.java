@@ -10,7 +10,6 @@ import io.jenkins.plugins.greyrelease.release.objects.Delegation;
 import io.jenkins.plugins.greyrelease.release.objects.HelmPlan;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.ReleasePhase;
-import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.runtime.Durations;
 import java.util.List;
 import java.util.Optional;
@@ -132,9 +131,7 @@ record HeldRollback(HeldCluster cluster) {
         }
         CommandDecision command = new CommandDecision(cluster);
         boolean startsOldPods = cluster.delegation().sharesConfig()
-                && cluster.locked()
-                        .anyMatch(each -> Workloads.replicas(each.workload())
-                                < each.view().desired());
+                && cluster.locked().anyMatch(each -> each.hold().mustStartOldPods(each.view()));
         Optional<RolloutAction> early = command.awaitEnd()
                 .or(() -> (startsOldPods || isStalled())
                                 && needsUndo()
@@ -258,11 +255,11 @@ record HeldRollback(HeldCluster cluster) {
     /** The canary of a deleted workload still runs the new version, and might be all that serves its requests. */
     private Optional<RolloutAction> abandonedCanary() {
         return cluster.journal().followers().stream()
-                .flatMap(each -> Stream.ofNullable(cluster.input().followers().get(each.name()))
+                .flatMap(each -> Stream.ofNullable(cluster.input().followers().get(each.named()))
                         .filter(snapshot ->
                                 !snapshot.hasLiveStable() && snapshot.canary().isPresent())
-                        .map(snapshot -> cluster.app()
-                                .strategy()
+                        .map(snapshot -> cluster.strategies()
+                                .of(each.kind())
                                 .next(snapshot, cluster.goal(), each.settings(cluster.settings(), false))))
                 .findFirst();
     }

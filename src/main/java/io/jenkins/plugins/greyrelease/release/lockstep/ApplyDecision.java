@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.manifest.ObjectContent;
 import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadKind;
 import io.jenkins.plugins.greyrelease.release.ReleaseEvent;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction;
 import io.jenkins.plugins.greyrelease.release.objects.AppliedBy;
@@ -117,13 +118,14 @@ public record ApplyDecision(RolloutView view, ObjectsSnapshot read, AppliedBy ma
     private Optional<RolloutAction> awaitNewWorkloads() {
         return read.changes().stream()
                 .filter(change -> !Workloads.isBeingInstalled(view.stable()))
-                .filter(change -> change.creates() && change.kind().equals(view.kind()))
+                .filter(ObjectChange::creates)
                 .flatMap(change -> read.live(change).stream())
+                .filter(live -> WorkloadKind.of(live).isPresent())
                 .filter(live -> WorkloadFields.readyReplicas(live) < Workloads.replicas(live))
                 .findFirst()
                 .map(live -> {
                     if (ObjectsStage.of(view.stable()) != ObjectsStage.WAITING) {
-                        return stage(ObjectsStage.WAITING, "the release waits for its new Deployments");
+                        return stage(ObjectsStage.WAITING, "the release waits for its new workloads");
                     }
                     String pods = "the pods of the new " + Workloads.named(live);
                     String ready = " (" + WorkloadFields.readyReplicas(live) + " of " + Workloads.replicas(live) + ")";
@@ -137,6 +139,6 @@ public record ApplyDecision(RolloutView view, ObjectsSnapshot read, AppliedBy ma
     private RolloutAction stage(ObjectsStage stage, String fact) {
         return view.edit()
                 .label(ReleaseLabels.OBJECTS, stage.label())
-                .write("recording on Deployment " + mark.app() + " that " + fact);
+                .write("recording on " + view.settings().title() + " that " + fact);
     }
 }

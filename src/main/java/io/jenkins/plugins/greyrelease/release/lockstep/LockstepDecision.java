@@ -16,6 +16,7 @@ import io.jenkins.plugins.greyrelease.release.state.ReleasePhase;
 import io.jenkins.plugins.greyrelease.release.state.RolloutSettings;
 import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
+import io.jenkins.plugins.greyrelease.release.workload.Strategies;
 import io.jenkins.plugins.greyrelease.release.workload.WorkloadStrategy;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +53,7 @@ public final class LockstepDecision {
      *
      * @param planned the journal that preflight computed in this process, if any
      * @param desired the pod count that preflight found for the app
-     * @param followers a snapshot for each follower in the stored journal, by name
+     * @param followers a snapshot for each follower in the stored journal, by {@link Follower#named}
      * @param rejected tests whether the API server has permanently rejected a write
      */
     public record Input(
@@ -62,8 +63,8 @@ public final class LockstepDecision {
             Map<String, AppSnapshot> followers,
             Predicate<Write> rejected) {}
 
-    private LockstepDecision(WorkloadStrategy strategy, RolloutView view, Input input) {
-        this.strategy = strategy;
+    private LockstepDecision(Strategies strategies, RolloutView view, Input input) {
+        this.strategy = strategies.of(view.stable());
         this.view = view;
         this.input = input;
         RolloutSettings settings = view.settings();
@@ -72,12 +73,17 @@ public final class LockstepDecision {
         this.followers = input.read().journal().stream()
                 .flatMap(journal -> journal.followers().stream())
                 .map(each -> new FollowerDecision(
-                        strategy, view, each, input.followers().get(each.name()), mark))
+                        strategies.of(each.kind()),
+                        view,
+                        each,
+                        input.followers().get(each.named()),
+                        mark))
                 .toList();
     }
 
     public static RolloutAction next(
-            WorkloadStrategy strategy, AppSnapshot snapshot, RolloutGoal goal, RolloutSettings settings, Input input) {
+            Strategies strategies, AppSnapshot snapshot, RolloutGoal goal, RolloutSettings settings, Input input) {
+        WorkloadStrategy strategy = strategies.of(settings.workload().kind());
         RolloutAction own = strategy.next(snapshot, goal, settings);
         Optional<Journal> install =
                 input.planned().filter(journal -> journal.workload().creates());
@@ -95,7 +101,7 @@ public final class LockstepDecision {
         }
         return snapshot.hasLiveStable()
                 ? new LockstepDecision(
-                                strategy,
+                                strategies,
                                 strategy.decide(snapshot, goal, settings).view(),
                                 input)
                         .next(own)
@@ -150,8 +156,8 @@ public final class LockstepDecision {
                                         view,
                                         ReleasePhase.BACK,
                                         view.requested().stable())
-                                .writeLive(
-                                        "locking Deployment " + mark.app() + " again, to roll back the other objects"),
+                                .writeLive("locking " + view.settings().title()
+                                        + " again, to roll back the other objects"),
                         ObjectsStage.APPLYING)
                 : own;
     }

@@ -85,7 +85,7 @@ record RestoreDecision(
         return accepted(writes)
                 .or(read::unreadable)
                 .or(() -> Optional.of(stage(ObjectsStage.APPLIED)
-                        .write("recording on Deployment " + mark.app() + " that no more objects are applied")));
+                        .write("recording on " + view.settings().title() + " that no more objects are applied")));
     }
 
     /** Returns the next action that is needed once the new pods are gone. */

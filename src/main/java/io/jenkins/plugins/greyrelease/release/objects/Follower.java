@@ -2,17 +2,19 @@ package io.jenkins.plugins.greyrelease.release.objects;
 
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadKind;
 import io.jenkins.plugins.greyrelease.release.TrafficPolicy;
 import io.jenkins.plugins.greyrelease.release.state.RolloutSettings;
 import io.jenkins.plugins.greyrelease.release.state.SurgeLimits;
 import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
 import java.time.Duration;
+import java.util.stream.Stream;
 
 /**
- * A Deployment other than the app's own whose pod template a release changes. It goes through the app's batches.
+ * A workload other than the app's own whose pod template a release changes. It goes through the app's batches.
  * Stored in the {@link Journal}.
  *
- * @param fields the change outside the pod template, which is written when the Deployment has its new pods
+ * @param fields the change outside the pod template, which is written when the workload has its new pods
  * @param applied see {@link RolloutSettings#applied}
  */
 public record Follower(
@@ -22,26 +24,38 @@ public record Follower(
         PodTemplateSpec newTemplate,
         Limits limits,
         String applied) {
-    /** The limits that preflight resolved for this Deployment. See {@link RolloutSettings}. */
+    /** The limits that preflight resolved for this workload. See {@link RolloutSettings}. */
     public record Limits(int desired, boolean surge, SurgeLimits surgeLimits, long minReadySeconds, int maxReplicas) {}
 
     public String name() {
         return fields.name();
     }
 
+    /** Returns the kind and name, such as {@code statefulset/db}. Workloads of different kinds can share a name. */
+    public String named() {
+        return fields.named();
+    }
+
+    public WorkloadKind kind() {
+        return Stream.of(WorkloadKind.values())
+                .filter(each -> each.title().equals(fields.kind().kind()))
+                .findFirst()
+                .orElseThrow();
+    }
+
     public Follower with(PodTemplateSpec template) {
         return new Follower(fields, selector, oldTemplate, template, limits, applied);
     }
 
-    /** False for a Deployment that is only held while another tool applies the new version. */
+    /** False for a workload that is only held while another tool applies the new version. */
     public boolean changes() {
         return !TemplateHash.same(oldTemplate, newTemplate);
     }
 
     /**
-     * Returns the settings for releasing this Deployment. Routes are changed only for the app's own Deployment.
+     * Returns the settings for releasing this workload. Routes are changed only for the app's own workload.
      *
-     * @param revert whether the Deployment has finished and is now being rolled back
+     * @param revert whether the workload has finished and is now being rolled back
      */
     public RolloutSettings settings(RolloutSettings app, boolean revert) {
         return new RolloutSettings(
@@ -61,7 +75,9 @@ public record Follower(
                 app.podLimits(),
                 app.timing(),
                 app.failures(),
-                TrafficPolicy.DEFAULT);
+                TrafficPolicy.DEFAULT,
+                app.workload().with(kind()),
+                revert || app.restores());
     }
 
     /**

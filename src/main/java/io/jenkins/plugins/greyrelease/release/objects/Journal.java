@@ -79,14 +79,14 @@ public record Journal(
         return delegated().flatMap(Delegation::helmPlan);
     }
 
-    /** Returns a copy with the new pod templates that were read from the held workloads, by name. */
+    /** Returns a copy with the new pod templates that were read from the held workloads, by kind and name. */
     public Journal withCaptured(Map<String, PodTemplateSpec> templates) {
-        PodTemplateSpec own = templates.get(workload.name());
+        PodTemplateSpec own = templates.get(workload.named());
         return new Journal(
                 fromRevision,
                 workload,
                 followers.stream()
-                        .map(each -> each.with(templates.get(each.name())))
+                        .map(each -> each.with(templates.get(each.named())))
                         .toList(),
                 objects,
                 delegated().orElseThrow().withCaptured(own));

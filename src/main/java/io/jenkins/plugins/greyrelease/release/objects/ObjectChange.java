@@ -7,18 +7,14 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.PodNeeds;
 import io.jenkins.plugins.greyrelease.manifest.ObjectContent;
-import io.jenkins.plugins.greyrelease.manifest.ObjectShape;
 import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.runtime.Hashes;
 import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -164,10 +160,7 @@ public record ObjectChange(ObjectNode before, ObjectNode after, ObjectNode admit
 
     /** Returns the live object with the release's annotation and no other change. */
     public static HasMetadata marked(HasMetadata live, AppliedBy mark) {
-        Map<String, String> annotations =
-                new TreeMap<>(Objects.requireNonNullElse(live.getMetadata().getAnnotations(), Map.of()));
-        annotations.put(ReleaseLabels.APPLIED_BY, mark.toString());
-        return ObjectShape.with(live, "metadata", ObjectShape.with(live.getMetadata(), "annotations", annotations));
+        return Workloads.annotated(live, ReleaseLabels.APPLIED_BY, mark.toString());
     }
 
     /** Returns the live object without this change. A field that another client has modified since keeps its value. */

@@ -26,6 +26,8 @@ public record ObjectKinds(List<String> additional) {
             "serviceaccounts",
             "persistentvolumeclaims",
             "deployments.apps",
+            "statefulsets.apps",
+            "daemonsets.apps",
             "jobs.batch",
             "cronjobs.batch",
             "horizontalpodautoscalers.autoscaling",

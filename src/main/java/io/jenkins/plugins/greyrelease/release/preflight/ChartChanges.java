@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.jenkins.plugins.greyrelease.manifest.ObjectContent;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadKind;
 import io.jenkins.plugins.greyrelease.release.objects.JournalDiff;
 import io.jenkins.plugins.greyrelease.release.objects.KeptObject;
 import io.jenkins.plugins.greyrelease.release.objects.ObjectChange;
@@ -32,7 +33,7 @@ public record ChartChanges(String namespace, List<HasMetadata> before, List<HasM
             Pattern.compile("\\S+: [-+] metadata\\.labels\\.(chart|helm\\.sh/chart|app\\.kubernetes\\.io/version): .*");
     private static final Pattern WHOLE_OBJECT = Pattern.compile("\\S+: (created|deleted|removed).*");
 
-    private static final String PLAIN_UPGRADE = "Make this change separately, with a plain 'helm upgrade'";
+    static final String PLAIN_UPGRADE = "Make this change separately, with a plain 'helm upgrade'";
 
     private static Optional<HasMetadata> find(List<HasMetadata> objects, HasMetadata wanted) {
         return objects.stream()
@@ -49,6 +50,11 @@ public record ChartChanges(String namespace, List<HasMetadata> before, List<HasM
     /** Returns the object's content in the old revision, or an empty object. */
     public ObjectNode previous(HasMetadata object) {
         return find(before, object).map(ObjectContent::of).orElseGet(Json::createObjectNode);
+    }
+
+    /** Returns the object's content in the new revision, or an empty object. */
+    ObjectNode declared(HasMetadata object) {
+        return find(after, object).map(ObjectContent::of).orElseGet(Json::createObjectNode);
     }
 
     /** Like {@link #previous(HasMetadata)}, but also covers the Deployment that a failed installation has created. */
@@ -85,10 +91,12 @@ public record ChartChanges(String namespace, List<HasMetadata> before, List<HasM
                 && new ObjectKinds(List.of()).allowed(ObjectContent.of(object)).isPresent();
     }
 
-    /** Returns why Helm would replace or remove pods although the Deployments are held. */
+    /** Returns why Helm would replace or remove pods although the workloads are held. */
     public List<String> problems() {
         Stream<String> removed = dropped().stream()
-                .filter(each -> ManifestRules.isUnsupportedWorkload(ObjectContent.of(each)))
+                .filter(each -> WorkloadKind.of(each)
+                        .filter(WorkloadKind::updatesInPlace)
+                        .isPresent())
                 .map(each -> Workloads.named(each) + " would be deleted before the first batch. " + PLAIN_UPGRADE);
         return Stream.concat(
                         after.stream()
@@ -102,15 +110,10 @@ public record ChartChanges(String namespace, List<HasMetadata> before, List<HasM
     private Optional<String> problem(HasMetadata workload) {
         JsonNode old = previous(workload).path("spec");
         JsonNode spec = ObjectContent.of(workload).path("spec");
-        if (old.has("paused") || spec.has("paused")) {
-            return Optional.of("sets spec.paused in the " + (spec.has("paused") ? "new" : "deployed")
-                    + " chart, so Helm would unpause it and replace all pods at once. Remove the field from the chart. "
-                    + PLAIN_UPGRADE);
-        }
         if (!old.isMissingNode()
                 && !isCompared(workload)
                 && !old.path("template").equals(spec.path("template"))) {
-            return Optional.of("would change, but only Deployments in namespace " + namespace
+            return Optional.of("would change, but only workloads in namespace " + namespace
                     + " can be released in batches. " + PLAIN_UPGRADE);
         }
         return Optional.empty();
@@ -132,7 +135,7 @@ public record ChartChanges(String namespace, List<HasMetadata> before, List<HasM
                 : Optional.empty();
     }
 
-    /** Describes all changes except the pod templates of held Deployments, which the plan shows separately. */
+    /** Describes all changes except the pod templates of held workloads, which the plan shows separately. */
     public List<String> diff(List<ObjectChange> compared) {
         Stream<ObjectChange> others = after.stream()
                 .filter(each -> !isCompared(each))

@@ -4,9 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.manifest.ObjectContent;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadKind;
 import io.jenkins.plugins.greyrelease.release.objects.ObjectKinds;
+import io.jenkins.plugins.greyrelease.release.objects.ObjectPlanner;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.runtime.Json;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -30,17 +33,22 @@ public final class ManifestRules {
         return ObjectContent.named(file).equals("namespace/" + namespace);
     }
 
-    /** Whether the object is a workload that cannot be released. It is accepted only if it does not change. */
-    public static boolean isUnsupportedWorkload(JsonNode file) {
-        return file.path("apiVersion").asText().equals("apps/v1")
-                && Set.of("StatefulSet", "DaemonSet").contains(file.path("kind").asText());
+    /** Returns a problem for each DaemonSet that an update would create. Its pods would start on all nodes at once. */
+    static List<String> newDaemonSets(List<ObjectPlanner.Planned> planned) {
+        return planned.stream()
+                .map(ObjectPlanner.Planned::change)
+                .filter(change -> change.creates() && change.kind().equals(WorkloadKind.DAEMON_SET.kind()))
+                .map(
+                        change -> change.named()
+                                + " does not exist, and would start on all nodes at once, without batches. Create it separately first")
+                .toList();
     }
 
     /** Returns why an object must not be applied, if there is a reason. */
     public static Optional<String> problem(ObjectNode file, String namespace, ObjectKinds kinds) {
         String named = ObjectContent.named(file);
         Kind<?> kind = ObjectKinds.kindOf(file);
-        if (kinds.allowed(file).isEmpty() && !isUnsupportedWorkload(file)) {
+        if (kinds.allowed(file).isEmpty()) {
             boolean isClusterWide = !kind.namespaced()
                     || kind.kind().matches("Cluster.+|Namespace|CustomResourceDefinition|PersistentVolume");
             return Optional.of(named

@@ -169,7 +169,7 @@ public final class ReleaseStart {
             return CompletableFuture.completedFuture(new Result.Refused(problems));
         }
         return spec.change() instanceof Change.Earlier back && back.version().isEmpty()
-                ? new RollbackTargetSearch(process.strategy(), clusters.values(), spec, back)
+                ? new RollbackTargetSearch(process.strategy(spec), clusters.values(), spec, back)
                         .find()
                         .thenCompose(found -> preflight(clusters, absent, found))
                 : preflight(clusters, absent);
@@ -203,7 +203,7 @@ public final class ReleaseStart {
     }
 
     private CompletableFuture<PreflightResult> check(FleetMember cluster) {
-        return process.strategy().preflight(cluster, spec, newId, imageSources, process.traffic(), process.deployer());
+        return new Preflight(cluster, spec, newId, imageSources, process).check();
     }
 
     /**
@@ -281,7 +281,7 @@ public final class ReleaseStart {
 
     private CompletableFuture<RolloutContext> contextFor(
             FleetMember member, PreflightResult result, Optional<String> attached) {
-        WorkloadStrategy strategy = process.strategy();
+        WorkloadStrategy strategy = process.strategy(spec);
         ReleaseSpec localSpec = imageSources.in(member.spec(), spec);
         if (result instanceof PreflightResult.InProgress busy) {
             return strategy.inProgress(member, localSpec, busy.stable())

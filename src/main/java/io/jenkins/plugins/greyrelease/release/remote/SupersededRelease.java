@@ -20,6 +20,7 @@ import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec.Capacity;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec.Change;
 import io.jenkins.plugins.greyrelease.release.TrafficPolicy;
+import io.jenkins.plugins.greyrelease.release.WorkloadPolicy;
 import io.jenkins.plugins.greyrelease.release.decide.FleetState;
 import io.jenkins.plugins.greyrelease.release.decide.FleetState.Intent;
 import io.jenkins.plugins.greyrelease.release.decide.RolloutProgress;
@@ -139,7 +140,7 @@ public final class SupersededRelease {
 
     private CompletableFuture<ClusterData> query(FleetMember member) {
         Cluster cluster = member.cluster();
-        return process.strategy()
+        return process.strategy(newer)
                 .find(cluster, newer.namespace(), newer.app())
                 .handle((stable, failure) -> failure == null
                         ? new ClusterData(member, stable, Optional.empty())
@@ -184,7 +185,7 @@ public final class SupersededRelease {
             return openForRollback(stable, results, app, locked);
         }
         // Rolling back one Deployment alone would take it away from a release that may still be running.
-        return process.strategy()
+        return process.strategy(newer)
                 .find(locked.get(0).member().cluster(), newer.namespace(), leader)
                 .handle((found, failure) -> failure != null
                         || found.filter(each -> Workloads.label(each, ReleaseLabels.RELEASE)
@@ -200,7 +201,7 @@ public final class SupersededRelease {
             HasMetadata stable, List<ClusterData> results, List<ClusterData> app, List<ClusterData> locked) {
         String release = Workloads.label(stable, ReleaseLabels.RELEASE);
         CompletableFuture<List<RolloutContext>> started = all(locked.stream()
-                .map(each -> process.strategy()
+                .map(each -> process.strategy(newer)
                         .inProgress(
                                 each.member(),
                                 specForRollback(List.of(each.member().name())),
@@ -302,7 +303,7 @@ public final class SupersededRelease {
             ClusterData answer, String release, List<RolloutContext> held) {
         return ReleaseRecord.events(answer.member().cluster(), newer.namespace(), newer.app())
                 .thenCompose(events -> hasFinished(release, answer.stable().orElseThrow(), events, held)
-                        ? process.strategy()
+                        ? process.strategy(newer)
                                 .ended(
                                         answer.member(),
                                         specForRollback(List.of(answer.member().name())),
@@ -375,6 +376,7 @@ public final class SupersededRelease {
                 newer.timing().withSoak(Duration.ZERO),
                 FailurePolicy.DEFAULT,
                 TrafficPolicy.DEFAULT,
+                WorkloadPolicy.DEFAULT.with(newer.workload().kind()),
                 true,
                 List.of());
     }

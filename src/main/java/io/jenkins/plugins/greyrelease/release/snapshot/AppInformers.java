@@ -69,6 +69,7 @@ public final class AppInformers implements AutoCloseable {
     private final RouteInformers routes;
 
     private final PolicyInformers policies;
+    private final List<Reflector<HasMetadata>> related;
 
     /** The dependencies shared by all apps of a process. */
     public record Shared(WorkloadModel model, Informers informers, TrafficBackends traffic) {}
@@ -100,6 +101,8 @@ public final class AppInformers implements AutoCloseable {
         scaledObjects = open(Kind.SCALED_OBJECT);
         routes = new RouteInformers(shared.traffic(), cluster, informers, settings.namespace(), onChange);
         policies = new PolicyInformers(cluster, informers, settings.namespace(), onChange);
+        related = model.related().stream().map(kind -> open(kind.untyped())).toList();
+        related.forEach(cache -> cache.listen(List.of(ObjectKeys.EVERY), onChange));
         workloads.listen(workloadKeys(), onChange);
         if (expressionsOnly()) {
             revisions.listen(ofTemplate, onChange);
@@ -236,7 +239,8 @@ public final class AppInformers implements AutoCloseable {
                 scaledObjects.find(scaling),
                 routes.isOpen()
                         ? new TrafficObjects(routes.all(), policies.all(), neighbours(found), routes.grants())
-                        : TrafficObjects.NONE);
+                        : TrafficObjects.NONE,
+                related.stream().flatMap(cache -> cache.all().stream()).toList());
     }
 
     private List<Neighbour> neighbours(List<Service> candidates) {
@@ -292,6 +296,7 @@ public final class AppInformers implements AutoCloseable {
     public void close() {
         all().forEach(r -> r.removeListener(onChange));
         kinds(model).forEach(kind -> informers.release(cluster, kind, settings.namespace()));
+        model.related().forEach(kind -> informers.release(cluster, kind.untyped(), settings.namespace()));
         routes.close();
         policies.close();
     }
@@ -299,6 +304,7 @@ public final class AppInformers implements AutoCloseable {
     private List<Reflector<?>> all() {
         List<Reflector<?>> all =
                 new ArrayList<>(List.of(workloads, revisions, pods, services, slices, hpas, scaledObjects));
+        all.addAll(related);
         all.addAll(routes.reflectors());
         all.addAll(policies.reflectors());
         return all;

@@ -40,7 +40,8 @@ public record AppObjects(
         List<EndpointSlice> slices,
         List<HorizontalPodAutoscaler> hpas,
         List<GenericKubernetesResource> scaledObjects,
-        TrafficObjects traffic) {
+        TrafficObjects traffic,
+        List<HasMetadata> related) {
     private static final String KEDA_DEFAULT_KIND = "Deployment";
 
     /** The snapshot of the app, without objects of other apps. */
@@ -68,7 +69,8 @@ public record AppObjects(
                 frame.now(),
                 frame.progressedAt(),
                 frame.live(),
-                frame.lastHandledCommand());
+                frame.lastHandledCommand(),
+                related);
     }
 
     /** Returns the app's routing. It is empty if the release does not modify routes and has not generated a Service. */

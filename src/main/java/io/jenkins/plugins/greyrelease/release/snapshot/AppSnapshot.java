@@ -33,6 +33,7 @@ import java.util.Set;
  * @param live whether everything was just read from the API server rather than from caches
  * @param handledCommand the last value of {@code ReleaseLabels.ASKED} that this process has executed or rejected; empty
  *     if none
+ * @param related all objects of the kinds {@link WorkloadModel#related}
  */
 public record AppSnapshot(
         Optional<? extends HasMetadata> stable,
@@ -47,13 +48,19 @@ public record AppSnapshot(
         Duration now,
         Duration progressedAt,
         boolean live,
-        String handledCommand) {
+        String handledCommand,
+        List<HasMetadata> related) {
     public AppSnapshot {
         revisions = List.copyOf(revisions);
         pods = List.copyOf(pods);
         autoscalers = List.copyOf(autoscalers);
         scaledObjects = List.copyOf(scaledObjects);
         rejected = Set.copyOf(rejected);
+        related = List.copyOf(related);
+    }
+
+    public <T> List<T> related(Class<T> type) {
+        return related.stream().filter(type::isInstance).map(type::cast).toList();
     }
 
     /** Whether the app's workload exists and is not being deleted. */
@@ -80,7 +87,8 @@ public record AppSnapshot(
                 now,
                 at,
                 live,
-                handledCommand);
+                handledCommand,
+                related);
     }
 
     /**

@@ -21,6 +21,7 @@ import io.jenkins.plugins.greyrelease.release.traffic.FoundRoute;
 import io.jenkins.plugins.greyrelease.release.traffic.Policy;
 import io.jenkins.plugins.greyrelease.release.traffic.TrafficObjects;
 import io.jenkins.plugins.greyrelease.release.traffic.VersionServices;
+import io.jenkins.plugins.greyrelease.runtime.Futures;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -74,7 +75,9 @@ final class LiveAppReader {
         var hpas = readAgain(Kind.HPA, known.hpas());
         var scaledObjects = readAgain(Kind.SCALED_OBJECT, known.scaledObjects());
         var traffic = traffic(known.traffic());
-        return CompletableFuture.allOf(stable, canary, revisions, pods, services, slices, hpas, scaledObjects, traffic)
+        var related = related(known.related());
+        return CompletableFuture.allOf(
+                        stable, canary, revisions, pods, services, slices, hpas, scaledObjects, traffic, related)
                 .thenCompose(all -> unselected(revisions.join(), pods.join(), known)
                         .thenApply(others -> new AppObjects(
                                 stable.join(),
@@ -85,7 +88,20 @@ final class LiveAppReader {
                                 slices.join(),
                                 hpas.join(),
                                 scaledObjects.join(),
-                                traffic.join())));
+                                traffic.join(),
+                                related.join())));
+    }
+
+    /** Nodes come from the cache, because a large cluster cannot list them for every write. */
+    private CompletableFuture<List<HasMetadata>> related(List<HasMetadata> known) {
+        return Futures.all(model.related().stream()
+                        .map(kind -> kind.namespaced()
+                                ? list(kind.untyped(), Selector.EVERYTHING)
+                                : CompletableFuture.completedFuture(known.stream()
+                                        .filter(kind.type()::isInstance)
+                                        .toList()))
+                        .toList())
+                .thenApply(lists -> lists.stream().flatMap(List::stream).toList());
     }
 
     /**

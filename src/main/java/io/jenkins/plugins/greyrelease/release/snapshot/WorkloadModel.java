@@ -16,6 +16,11 @@ public interface WorkloadModel {
     /** The resource kind that the workload's controller uses to store revisions. */
     Kind<HasMetadata> revisionKind();
 
+    /** The other kinds that decisions read completely: in the app's namespace, or in the cluster for nodes. */
+    default List<Kind<?>> related() {
+        return List.of();
+    }
+
     /** The label that distinguishes the pods of different revisions. */
     String revisionLabel();
 

@@ -8,6 +8,7 @@ import io.jenkins.plugins.greyrelease.release.PodLimits;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.Timing;
 import io.jenkins.plugins.greyrelease.release.TrafficPolicy;
+import io.jenkins.plugins.greyrelease.release.WorkloadPolicy;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -21,7 +22,7 @@ import java.util.Set;
 import java.util.stream.StreamSupport;
 
 /**
- * Accesses the fields of {@link PodLimits}, {@link Timing}, {@link FailurePolicy} and {@link TrafficPolicy} by
+ * Accesses the fields of {@link PodLimits}, {@link Timing}, {@link FailurePolicy} and the other option groups by
  * reflection, for plan hashes and release records. Adding a field to one of these types needs no change here. A new
  * field is written only if its value is not the default, so plans from earlier versions of this program keep their
  * hashes.
@@ -51,12 +52,13 @@ final class GroupFields {
 
     private GroupFields() {}
 
-    /** Returns the name and value of each field of the four types, in order. */
+    /** Returns the name and value of each field of the option groups, in order. */
     static Map<String, Object> of(ReleaseSpec spec) {
         Map<String, Object> fields = of(spec.limits(), PodLimits.DEFAULT);
         fields.putAll(of(spec.timing(), Timing.DEFAULT));
         fields.putAll(of(spec.failures(), FailurePolicy.DEFAULT));
         fields.putAll(of(spec.traffic(), TrafficPolicy.DEFAULT));
+        fields.putAll(of(spec.workload(), WorkloadPolicy.DEFAULT));
         return fields;
     }
 

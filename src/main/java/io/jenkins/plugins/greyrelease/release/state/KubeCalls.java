@@ -7,9 +7,13 @@ import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.KubeException;
 import io.jenkins.plugins.greyrelease.kube.KubeException.Reason;
 import io.jenkins.plugins.greyrelease.kube.Listing;
+import io.jenkins.plugins.greyrelease.kube.Selector;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadKind;
+import io.jenkins.plugins.greyrelease.runtime.Futures;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /** Unwraps the results and failures of calls to {@code kube.Cluster}. */
 public final class KubeCalls {
@@ -49,5 +53,13 @@ public final class KubeCalls {
             }
             throw cause;
         });
+    }
+
+    /** Lists the Deployments, StatefulSets and DaemonSets of a namespace. */
+    public static CompletableFuture<List<HasMetadata>> workloads(Cluster cluster, String namespace) {
+        return Futures.all(Stream.of(WorkloadKind.values())
+                        .map(each -> listIfServed(cluster, each.kind(), namespace, Selector.EVERYTHING))
+                        .toList())
+                .thenApply(lists -> lists.stream().flatMap(List::stream).toList());
     }
 }

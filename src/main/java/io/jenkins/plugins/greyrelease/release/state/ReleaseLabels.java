@@ -56,6 +56,18 @@ public final class ReleaseLabels {
      * Deployment.
      */
     public static final String CAPACITY = PREFIX + "capacity";
+
+    /** The value of {@link #CAPACITY} on a StatefulSet or DaemonSet, which a release never scales. */
+    public static final String IN_PLACE = "in-place";
+
+    /** The owner's {@code rollingUpdate} settings, saved on a held StatefulSet. */
+    public static final String STRATEGY = PREFIX + "strategy";
+
+    /** The partition that the release last wrote to a StatefulSet. */
+    public static final String PARTITION = PREFIX + "partition";
+
+    /** The UID of the pod that is replaced next. Node drains and other releases count that pod as gone. */
+    public static final String REPLACING = PREFIX + "replacing";
     /**
      * The {@code spec.replicas} that the release last wrote. A mismatch means that another client has scaled the
      * Deployment. Set on both Deployments.

@@ -16,6 +16,7 @@ import io.jenkins.plugins.greyrelease.release.ReleaseSpec.Change;
 import io.jenkins.plugins.greyrelease.release.RollbackTarget;
 import io.jenkins.plugins.greyrelease.release.Timing;
 import io.jenkins.plugins.greyrelease.release.TrafficPolicy;
+import io.jenkins.plugins.greyrelease.release.WorkloadPolicy;
 import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.time.DateTimeException;
 import java.util.ArrayList;
@@ -162,6 +163,7 @@ public final class ReleaseSpecJson {
                 GroupFields.read(node, Timing.DEFAULT),
                 GroupFields.read(node, FailurePolicy.DEFAULT),
                 GroupFields.read(node, TrafficPolicy.DEFAULT),
+                GroupFields.read(node, WorkloadPolicy.DEFAULT),
                 node.path("gitopsHandled").asBoolean(),
                 List.of());
     }

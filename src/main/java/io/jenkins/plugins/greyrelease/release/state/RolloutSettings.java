@@ -5,13 +5,14 @@ import io.jenkins.plugins.greyrelease.release.FailurePolicy;
 import io.jenkins.plugins.greyrelease.release.PodLimits;
 import io.jenkins.plugins.greyrelease.release.Timing;
 import io.jenkins.plugins.greyrelease.release.TrafficPolicy;
+import io.jenkins.plugins.greyrelease.release.WorkloadPolicy;
 import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.time.Duration;
 
 /**
  * The settings of a release in one cluster, which are fixed when the release starts.
  *
- * @param app name of the stable Deployment
+ * @param app name of the app's workload
  * @param release the release ID
  * @param epoch the ownership counter of the owning process; see {@link ReleaseLabels#EPOCH}
  * @param revert whether the release had finished in this cluster and is now being rolled back
@@ -31,6 +32,7 @@ import java.time.Duration;
  * @param timing the requested wait times; {@code minReady} is the value resolved for this cluster
  * @param failures the reaction to a failure or an abort
  * @param traffic which requests go to the new version
+ * @param restores whether {@code template} has run before, as in a revert or a {@code rollback} step
  */
 public record RolloutSettings(
         String app,
@@ -49,7 +51,9 @@ public record RolloutSettings(
         PodLimits podLimits,
         Timing timing,
         FailurePolicy failures,
-        TrafficPolicy traffic) {
+        TrafficPolicy traffic,
+        WorkloadPolicy workload,
+        boolean restores) {
 
     /** The owner of a release: the release ID and the epoch of its process. */
     public record Holder(String release, int epoch) {}
@@ -77,12 +81,14 @@ public record RolloutSettings(
                 podLimits,
                 timing,
                 failures,
-                traffic);
+                traffic,
+                workload,
+                restores);
     }
 
     /** The value of {@link ReleaseLabels#CAPACITY}. */
     public String capacity() {
-        return surge ? "surge" : "replace";
+        return workload.kind().updatesInPlace() ? ReleaseLabels.IN_PLACE : surge ? "surge" : "replace";
     }
 
     /**
@@ -93,6 +99,11 @@ public record RolloutSettings(
      */
     public Message version(boolean target) {
         return target == revert ? Message.of("status.old", "old") : Message.of("status.new", "new");
+    }
+
+    /** Names the workload in messages, for example {@code Deployment cart}. */
+    public String title() {
+        return workload.kind().title() + " " + app;
     }
 
     /** Name of the canary Deployment. */

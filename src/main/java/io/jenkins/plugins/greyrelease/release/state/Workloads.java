@@ -3,11 +3,13 @@ package io.jenkins.plugins.greyrelease.release.state;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.OwnerReference;
+import io.jenkins.plugins.greyrelease.manifest.ObjectShape;
 import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Reads single fields, labels and owners of workloads and their revisions. */
 public final class Workloads {
@@ -35,9 +37,17 @@ public final class Workloads {
         return annotations == null ? Optional.empty() : Optional.ofNullable(annotations.get(key));
     }
 
-    /** {@code spec.replicas}; 1 if it is not set. */
+    /** Returns a shallow copy of the object with an annotation. */
+    public static HasMetadata annotated(HasMetadata object, String key, String value) {
+        Map<String, String> annotations =
+                new TreeMap<>(Objects.requireNonNullElse(object.getMetadata().getAnnotations(), Map.of()));
+        annotations.put(key, value);
+        return ObjectShape.with(object, "metadata", ObjectShape.with(object.getMetadata(), "annotations", annotations));
+    }
+
+    /** See {@link WorkloadFields#replicas}. */
     public static int replicas(HasMetadata workload) {
-        return WorkloadFields.spec(workload, "replicas") instanceof Integer replicas ? replicas : 1;
+        return WorkloadFields.replicas(workload);
     }
 
     public static boolean paused(HasMetadata workload) {
@@ -105,7 +115,13 @@ public final class Workloads {
      * corrupted.
      */
     public static int desired(HasMetadata stable, RolloutSettings settings) {
-        return stableIsDesired(stable, settings) ? replicas(stable) : number(stable, ReleaseLabels.DESIRED, -1);
+        return stableIsDesired(stable, settings) || keepsItsSize(stable)
+                ? replicas(stable)
+                : number(stable, ReleaseLabels.DESIRED, -1);
+    }
+
+    private static boolean keepsItsSize(HasMetadata stable) {
+        return label(stable, ReleaseLabels.CAPACITY).equals(ReleaseLabels.IN_PLACE);
     }
 
     /** See {@code RolloutView.stableIsDesired}. */
@@ -125,6 +141,9 @@ public final class Workloads {
      * {@code spec.replicas}.
      */
     public static int desired(HasMetadata stable, Optional<? extends HasMetadata> canary) {
+        if (keepsItsSize(stable)) {
+            return replicas(stable);
+        }
         int together = replicas(stable) + canary.map(Workloads::replicas).orElse(0);
         int noted = canary.map(each -> number(each, ReleaseLabels.DESIRED, together))
                 .orElse(together);

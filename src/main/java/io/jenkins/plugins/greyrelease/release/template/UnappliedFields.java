@@ -33,8 +33,10 @@ public record UnappliedFields(List<String> differences, List<String> commands, L
      * Annotations that controllers and kubectl generate. They are ignored, because a manifest that was exported from a
      * cluster contains them.
      */
-    private static final Set<String> GENERATED_ANNOTATIONS =
-            Set.of(ObjectContent.LAST_APPLIED, "deployment.kubernetes.io/revision");
+    private static final Set<String> GENERATED_ANNOTATIONS = Set.of(
+            ObjectContent.LAST_APPLIED,
+            "deployment.kubernetes.io/revision",
+            "deprecated.daemonset.template.generation");
 
     public UnappliedFields {
         differences = List.copyOf(differences);

@@ -298,7 +298,9 @@ public record RolloutContext(
                         spec.limits(),
                         spec.timing(),
                         spec.failures(),
-                        installs() ? TrafficPolicy.DEFAULT : spec.traffic()));
+                        installs() ? TrafficPolicy.DEFAULT : spec.traffic(),
+                        spec.workload(),
+                        revert || spec.isRollback()));
     }
 
     /** Whether the release had started in this cluster before this process became its owner. */

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.release.workload;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.jenkins.plugins.greyrelease.release.snapshot.RolloutView;
 import java.util.Optional;
@@ -14,6 +15,12 @@ public interface WorkloadHold {
 
     /** Whether the workload's controller has seen the latest change. */
     boolean isObserved(HasMetadata workload);
+
+    /** Returns the field that would replace the hold when a tool applies one manifest over another. */
+    Optional<String> conflict(JsonNode before, JsonNode after);
+
+    /** Whether a rollback has to start pods of the old version, because some were already replaced. */
+    boolean mustStartOldPods(RolloutView view);
 
     /** Describes how the hold has stopped protecting the old pods, if it has. The text follows the workload's name. */
     Optional<String> breach(RolloutView view);

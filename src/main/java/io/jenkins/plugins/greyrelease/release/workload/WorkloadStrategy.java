@@ -1,8 +1,8 @@
 package io.jenkins.plugins.greyrelease.release.workload;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.jenkins.plugins.greyrelease.deploy.Deployer;
 import io.jenkins.plugins.greyrelease.kube.Cluster;
+import io.jenkins.plugins.greyrelease.kube.Role;
 import io.jenkins.plugins.greyrelease.kube.Selector;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
@@ -16,7 +16,6 @@ import io.jenkins.plugins.greyrelease.release.state.KubeCalls;
 import io.jenkins.plugins.greyrelease.release.state.RolloutSettings;
 import io.jenkins.plugins.greyrelease.release.state.WorkloadRevision;
 import io.jenkins.plugins.greyrelease.release.template.ImageSources;
-import io.jenkins.plugins.greyrelease.release.traffic.TrafficBackends;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -25,26 +24,17 @@ import java.util.concurrent.CompletableFuture;
  * The parts of a release that depend on the kind of workload. The release engine handles the rest: Leases, the lock,
  * commands, pauses, checks, traffic, and the order of clusters.
  *
- * <p>The engine never builds the new pod template itself. It takes the template from the results of {@link #preflight}
+ * <p>The engine never builds the new pod template itself. It takes the template from the results of preflight
  * and {@link #inProgress}. A strategy is therefore free to read the template from a workload that another tool has
  * updated.
  */
 public interface WorkloadStrategy extends WorkloadModel {
 
-    /**
-     * Checks whether a release can start in one cluster, using only reads and dry runs. The future never completes
-     * exceptionally.
-     *
-     * @param spec the fleet-wide release specification
-     * @param release the ID that a new release would have
-     */
-    CompletableFuture<PreflightResult> preflight(
-            FleetMember member,
-            ReleaseSpec spec,
-            String release,
-            ImageSources images,
-            TrafficBackends traffic,
-            Deployer deployer);
+    /** The roles that a release of this kind needs in addition to {@link Role#RELEASE}. */
+    List<Role> roles();
+
+    /** Reads the objects that preflight needs for a workload. */
+    CompletableFuture<? extends WorkloadObjects> read(Cluster cluster, HasMetadata workload);
 
     /**
      * Reads the progress of the release that has locked this workload.
@@ -81,11 +71,6 @@ public interface WorkloadStrategy extends WorkloadModel {
         return KubeCalls.find(cluster, kind(), namespace, app);
     }
 
-    /** Lists the workloads of every kind in a namespace, to find the objects that their pods use. */
-    default CompletableFuture<List<HasMetadata>> workloads(Cluster cluster, String namespace) {
-        return KubeCalls.listIfServed(cluster, kind(), namespace, Selector.EVERYTHING);
-    }
-
     /** The revisions of all workloads of this kind in a namespace. */
     default CompletableFuture<List<WorkloadRevision>> revisions(Cluster cluster, String namespace) {
         return cluster.list(revisionKind(), namespace, Selector.EVERYTHING)
@@ -93,8 +78,5 @@ public interface WorkloadStrategy extends WorkloadModel {
                         listing -> listing.items().stream().map(this::revision).toList());
     }
 
-    /** Returns how to hold a workload of this kind, or empty if it cannot be held. */
-    default Optional<WorkloadHold> hold() {
-        return Optional.empty();
-    }
+    WorkloadHold hold();
 }

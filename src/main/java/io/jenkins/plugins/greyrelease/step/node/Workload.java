@@ -10,7 +10,7 @@ import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.jenkins.plugins.greyrelease.disruption.NodeLabels;
-import io.jenkins.plugins.greyrelease.disruption.round.NodeFit;
+import io.jenkins.plugins.greyrelease.kube.NodeFit;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;

@@ -1,10 +1,10 @@
 package io.jenkins.plugins.greyrelease.step.release;
 
-import static io.jenkins.plugins.greyrelease.step.CommonParameters.APP;
 import static io.jenkins.plugins.greyrelease.step.CommonParameters.CLUSTERS;
 import static io.jenkins.plugins.greyrelease.step.CommonParameters.FAIL_ON_UNSTABLE;
 import static io.jenkins.plugins.greyrelease.step.CommonParameters.NAMESPACE;
 
+import io.jenkins.plugins.greyrelease.manifest.WorkloadKind;
 import io.jenkins.plugins.greyrelease.plan.BatchSize;
 import io.jenkins.plugins.greyrelease.plan.Spread;
 import io.jenkins.plugins.greyrelease.release.Batches;
@@ -15,7 +15,9 @@ import io.jenkins.plugins.greyrelease.release.ReleaseSpec.Capacity;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec.OnFailure;
 import io.jenkins.plugins.greyrelease.release.Timing;
 import io.jenkins.plugins.greyrelease.release.TrafficPolicy;
+import io.jenkins.plugins.greyrelease.release.WorkloadPolicy;
 import io.jenkins.plugins.greyrelease.runtime.NamePatterns;
+import io.jenkins.plugins.greyrelease.step.AppName;
 import io.jenkins.plugins.greyrelease.step.ArgumentReader;
 import io.jenkins.plugins.greyrelease.step.ClusterChoice;
 import io.jenkins.plugins.greyrelease.step.Parameter;
@@ -29,7 +31,7 @@ import java.util.stream.Stream;
 /**
  * The arguments of {@code canaryBatch}, validated as far as possible without a cluster.
  *
- * @param app the name of the Deployment
+ * @param app the name of the workload
  * @param image the new image. It cannot be combined with {@code manifest}. Both may be absent if {@code manifests},
  *     {@code config} or {@code patch} is given
  * @param manifest the path of a file with the Deployment's YAML
@@ -68,6 +70,7 @@ public record CanaryBatchArgs(
         FailurePolicy failures,
         boolean failOnUnstable,
         TrafficPolicy traffic,
+        WorkloadPolicy workload,
         boolean gitopsHandled,
         boolean supersede,
         List<String> without) {
@@ -77,7 +80,7 @@ public record CanaryBatchArgs(
             .matching(NamePatterns.IMAGE, NamePatterns.IMAGE_ALLOWED);
     private static final Parameter<String> CANARY_IMAGE = IMAGE.help(
             "Image to release, with a tag or digest. Required unless 'manifests', 'kustomize', 'helm', 'deploy', 'manifest', 'config' or 'patch' is set."
-                    + " With 'manifests' or 'kustomize', it replaces the images from the same repository in all Deployments, Jobs and CronJobs.");
+                    + " With 'manifests' or 'kustomize', it replaces the images from the same repository in all workloads, Jobs and CronJobs.");
     static final Parameter<String> MANIFEST = Parameter.text("manifest", "Manifest file")
             .help(
                     "YAML file that contains the new Deployment. Use it instead of 'image' if more than the image changes."
@@ -120,11 +123,11 @@ public record CanaryBatchArgs(
             .help("Time to monitor the new version after the last batch, before the old pods are removed.");
     static final Parameter<OnFailure> ON_FAILURE = Parameter.choice("onFailure", "On failure", OnFailure.class)
             .help(
-                    "Action if a check fails or the new pods fail: 'rollback' (roll back every cluster that this release changed), 'pause' (wait for a user to decide), or 'continue' (proceed with the next cluster).");
+                    "Action if a check fails or the new pods fail: 'rollback' (roll back every cluster that this release changed), 'pause' (wait for a user to decide), or 'continue' (proceed with the next cluster). For a StatefulSet, the default is 'pause'.");
     static final Parameter<OnFailure> ON_ABORT = Parameter.choice(
                     "onAbort", "On abort", List.of(OnFailure.ROLLBACK, OnFailure.PAUSE))
             .help(
-                    "Action if the run is aborted: 'rollback' (roll the release back) or 'pause' (wait for a user to decide).");
+                    "Action if the run is aborted: 'rollback' (roll the release back) or 'pause' (wait for a user to decide). For a StatefulSet, the default is 'pause'.");
     static final Parameter<Integer> MAX_FAILED_CLUSTERS = Parameter.integer(
                     "maxFailedClusters", "Maximum failed clusters", 0, 1000)
             .byDefault(FailurePolicy.DEFAULT.maxFailedClusters())
@@ -166,7 +169,7 @@ public record CanaryBatchArgs(
                     "Releases an app in batches across clusters. The step's block runs after each batch to check that batch."
                             + " Clusters in which the app is scaled to zero are updated last, without a check. If the app is scaled to zero in every cluster, there are no batches to check, and the block runs once before the update.")
             .parameters(
-                    APP,
+                    AppName.PARAMETER,
                     CANARY_IMAGE,
                     ManifestsArgument.MANIFESTS,
                     ManifestsArgument.KUSTOMIZE,
@@ -198,7 +201,9 @@ public record CanaryBatchArgs(
                     ToolArgument.GITOPS,
                     PLAN,
                     SUPERSEDE,
-                    WITHOUT)
+                    WITHOUT,
+                    WorkloadArgument.FIRST_NODES,
+                    WorkloadArgument.TOPOLOGY_KEY)
             .first(CANARY_IMAGE, NAMESPACE, CLUSTERS, ON_FAILURE)
             .block(StepSpec.Block.REQUIRED);
 
@@ -211,7 +216,7 @@ public record CanaryBatchArgs(
                     "Starts all pods of the new version alongside the old pods, and then runs the step's block to check the new version. Until the check passes, only test requests reach the new"
                             + " version. All traffic then switches to the new version at once.")
             .parameters(
-                    APP,
+                    AppName.PARAMETER,
                     IMAGE,
                     MANIFEST,
                     ConfigArgument.PARAMETER,
@@ -285,7 +290,8 @@ public record CanaryBatchArgs(
     private static CanaryBatchArgs read(ArgumentReader reader, Batches batches, Timing timing, TrafficPolicy traffic) {
         Optional<String> container = reader.find(CONTAINER);
         String namespace = reader.get(NAMESPACE);
-        String app = reader.get(APP);
+        AppName name = AppName.of(reader.get(AppName.PARAMETER));
+        String app = name.name();
         ManifestsArgument.Options options = ManifestsArgument.Options.read(reader);
         CanaryBatchArgs args = new CanaryBatchArgs(
                 app,
@@ -301,9 +307,10 @@ public record CanaryBatchArgs(
                 batches,
                 limits(reader),
                 timing,
-                failures(reader),
+                failures(reader, name.kind()),
                 reader.get(FAIL_ON_UNSTABLE),
                 traffic.forAppIn(namespace),
+                WorkloadArgument.read(reader, name.kind()),
                 !ToolArgument.commits(reader) && reader.get(GITOPS) == Gitops.HANDLED,
                 reader.get(SUPERSEDE),
                 reader.get(WITHOUT));
@@ -329,8 +336,11 @@ public record CanaryBatchArgs(
         return new Timing(reader.find(MIN_READY_SECONDS), reader.get(PROGRESS_DEADLINE), reader.get(soak));
     }
 
-    private static FailurePolicy failures(ArgumentReader reader) {
-        return new FailurePolicy(reader.get(ON_FAILURE), reader.get(ON_ABORT), reader.get(MAX_FAILED_CLUSTERS));
+    private static FailurePolicy failures(ArgumentReader reader, WorkloadKind kind) {
+        return new FailurePolicy(
+                WorkloadArgument.reaction(reader, ON_FAILURE, kind),
+                WorkloadArgument.reaction(reader, ON_ABORT, kind),
+                reader.get(MAX_FAILED_CLUSTERS));
     }
 
     private void checkCombinations(ArgumentReader reader) {
@@ -405,6 +415,10 @@ public record CanaryBatchArgs(
         }
     }
 
+    public AppName appName() {
+        return new AppName(workload.kind(), app);
+    }
+
     private static boolean isZero(String amount) {
         return amount.matches("0+%?");
     }
@@ -427,6 +441,7 @@ public record CanaryBatchArgs(
                 timing,
                 failures,
                 traffic,
+                workload,
                 gitopsHandled,
                 ClusterChoice.without(without, names));
     }

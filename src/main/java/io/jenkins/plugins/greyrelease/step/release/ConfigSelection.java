@@ -8,7 +8,6 @@ import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec.Change;
 import io.jenkins.plugins.greyrelease.release.remote.PinnedDigests;
 import io.jenkins.plugins.greyrelease.release.template.ConfigReferences;
-import io.jenkins.plugins.greyrelease.release.workload.registry.WorkloadStrategies;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
 import io.jenkins.plugins.greyrelease.step.RefusedException;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
@@ -105,7 +104,7 @@ final class ConfigSelection {
                         .flatMap(name -> host.fleet().member(name).stream())
                         .filter(member -> member.allows(withAllFiles.namespace()))
                         .map(member -> member.cluster()
-                                .get(WorkloadStrategies.DEFAULT.kind(), withAllFiles.namespace(), withAllFiles.app())
+                                .get(withAllFiles.kind(), withAllFiles.namespace(), withAllFiles.app())
                                 // Ignore a failure here. Preflight reads the Deployment again and reports the error, as
                                 // well as any missing file.
                                 .handle((deployment, failure) -> Optional.ofNullable(deployment)))

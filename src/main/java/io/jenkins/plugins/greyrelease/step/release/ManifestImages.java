@@ -37,18 +37,18 @@ final class ManifestImages {
      * @param problems receives a problem if the containers are ambiguous
      */
     static ManifestSet set(ManifestSet set, String app, ReleaseSpec.Change.Image change, Problems problems) {
-        HasMetadata deployment = set.deployment(app).orElseThrow();
+        HasMetadata workload = set.app(app).orElseThrow();
         Set<String> replaced = sameRepository(set, change.image());
         Optional<HasMetadata> ambiguous = set.workloads().stream()
                 .filter(each ->
                         images(each).filter(replaced::contains).distinct().count() > 1)
                 .findFirst();
-        List<Container> own = WorkloadFields.template(deployment).getSpec().getContainers();
+        List<Container> own = WorkloadFields.template(workload).getSpec().getContainers();
         if (change.container().isPresent()) {
             if (ambiguous.isPresent()) {
                 replaced.clear();
             }
-            named(deployment, change.container().get(), problems)
+            named(workload, change.container().get(), problems)
                     .map(ManifestImages::image)
                     .ifPresent(replaced::add);
         } else if (ambiguous.isPresent()) {
@@ -64,7 +64,7 @@ final class ManifestImages {
             replaced.add(image(own.get(0)));
         } else if (replaced.isEmpty()) {
             problems.add("container: no container in " + set.source() + " uses an image from "
-                    + PodImages.repository(change.image()) + ", and " + Workloads.named(deployment)
+                    + PodImages.repository(change.image()) + ", and " + Workloads.named(workload)
                     + " has the containers "
                     + names(own) + ". Set 'container' to the container to update");
         }
@@ -94,15 +94,15 @@ final class ManifestImages {
                 .collect(Collectors.toCollection(HashSet::new));
     }
 
-    private static Optional<Container> named(HasMetadata deployment, String name, Problems problems) {
-        List<Container> all = PodTemplateField.containers(deployment);
+    private static Optional<Container> named(HasMetadata workload, String name, Problems problems) {
+        List<Container> all = PodTemplateField.containers(workload);
         Optional<Container> found =
                 all.stream().filter(each -> name.equals(each.getName())).findFirst();
         if (found.isEmpty()) {
             problems.bad(
                     "container",
                     name,
-                    "no such container. The containers of " + Workloads.named(deployment) + " are " + names(all));
+                    "no such container. The containers of " + Workloads.named(workload) + " are " + names(all));
         }
         return found;
     }

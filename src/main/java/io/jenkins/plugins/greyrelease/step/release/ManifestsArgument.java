@@ -125,17 +125,17 @@ public record ManifestsArgument(ManifestSource source, boolean acceptsSharedConf
      */
     public ReleaseSpec.Change.Apply change(CanaryBatchArgs args, ManifestSet read) {
         Problems problems = new Problems();
-        if (read.deployment(args.app()).isEmpty()) {
-            List<String> names = read.deployments().stream()
-                    .map(each -> each.getMetadata().getName())
-                    .toList();
+        if (read.app(args.app())
+                .filter(args.workload().kind().kind().type()::isInstance)
+                .isEmpty()) {
+            List<String> names = read.apps(args.namespace());
             problems.bad(
                     source.parameter(),
                     read.source(),
-                    "contains no Deployment named '" + args.app() + "'. "
+                    "contains no " + args.workload().kind().title() + " named '" + args.app() + "'. "
                             + (names.isEmpty()
-                                    ? "Add the app's Deployment"
-                                    : "Set 'app' to one of its Deployments: " + String.join(", ", names)));
+                                    ? "Add the app's " + args.workload().kind().title()
+                                    : "Set 'app' to one of its workloads: " + String.join(", ", names)));
             problems.throwIfAny(CanaryBatchArgs.SPEC.name());
         }
         ManifestSet set = args.image()

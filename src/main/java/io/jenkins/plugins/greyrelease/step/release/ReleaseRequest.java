@@ -13,6 +13,7 @@ import io.jenkins.plugins.greyrelease.release.ReleaseSpec.Change;
 import io.jenkins.plugins.greyrelease.release.Releases.IfBusy;
 import io.jenkins.plugins.greyrelease.release.remote.PinnedDigests;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
+import io.jenkins.plugins.greyrelease.step.AppName;
 import io.jenkins.plugins.greyrelease.step.ClusterChoice;
 import io.jenkins.plugins.greyrelease.step.RunReleases;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
@@ -136,7 +137,7 @@ public sealed interface ReleaseRequest {
         @Override
         public CompletableFuture<ReleaseSpec> spec(StepEnvironment host) {
             if (args.tool().isPresent()) {
-                return chosen(host.fleet(), args.clusters(), args.namespace(), args.app())
+                return chosen(host.fleet(), args.clusters(), args.namespace(), args.appName())
                         .thenCompose(
                                 names -> new ToolChanges(host, args, args.tool().get())
                                         .in(names)
@@ -176,7 +177,7 @@ public sealed interface ReleaseRequest {
             SortedMap<String, Change> changes = new TreeMap<>();
             Function<String, CompletableFuture<Void>> read =
                     name -> reader.apply(name).thenAccept(change -> changes.put(name, change));
-            return chosen(host.fleet(), args.clusters(), args.namespace(), args.app())
+            return chosen(host.fleet(), args.clusters(), args.namespace(), args.appName())
                     .thenCompose(names -> Futures.inOrder(names, read).thenApply(done -> names))
                     .thenCompose(names -> spec(
                             host,
@@ -188,9 +189,18 @@ public sealed interface ReleaseRequest {
         private Change.Manifest parse(String path, String text) {
             return new Change.Manifest(
                     path,
-                    NewDeployment.read(path, text, args.namespace(), args.app()),
-                    NewDeployment.readLegacy(text, args.namespace(), args.app()),
-                    NewDeployment.others(path, text, args.namespace(), args.app()));
+                    NewDeployment.read(
+                            path, text, args.namespace(), args.workload().kind(), args.app()),
+                    readLegacy(text),
+                    NewDeployment.others(
+                            path, text, args.namespace(), args.workload().kind(), args.app()));
+        }
+
+        /** Earlier plugin versions released only Deployments. */
+        private Optional<Deployment> readLegacy(String text) {
+            return args.workload().kind().updatesInPlace()
+                    ? Optional.empty()
+                    : NewDeployment.readLegacy(text, args.namespace(), args.app());
         }
 
         /**
@@ -198,7 +208,7 @@ public sealed interface ReleaseRequest {
          *     a patch
          */
         private CompletableFuture<ReleaseSpec> spec(StepEnvironment host, Optional<Change> code) {
-            return spec(host, code, () -> chosen(host.fleet(), args.clusters(), args.namespace(), args.app()));
+            return spec(host, code, () -> chosen(host.fleet(), args.clusters(), args.namespace(), args.appName()));
         }
 
         private CompletableFuture<ReleaseSpec> spec(
@@ -229,7 +239,7 @@ public sealed interface ReleaseRequest {
         }
 
         private CompletableFuture<ReleaseSpec> manifest(StepEnvironment host, String path, String text) {
-            Optional<Deployment> before = NewDeployment.readLegacy(text, args.namespace(), args.app());
+            Optional<Deployment> before = readLegacy(text);
             Change.Manifest now;
             try {
                 now = before.filter(read -> host.hasEarlierManifest())
@@ -291,14 +301,14 @@ public sealed interface ReleaseRequest {
 
         @Override
         public CompletableFuture<ReleaseSpec> spec(StepEnvironment host) {
-            return chosen(host.fleet(), args.clusters(), args.namespace(), args.app())
+            return chosen(host.fleet(), args.clusters(), args.namespace(), new AppName(args.kind(), args.app()))
                     .thenApply(args::spec);
         }
     }
 
     /** Returns the requested clusters or, if none are requested, all clusters that run the app. */
     private static CompletableFuture<List<String>> chosen(
-            Fleet fleet, List<String> wanted, String namespace, String app) {
+            Fleet fleet, List<String> wanted, String namespace, AppName app) {
         return ClusterChoice.running(fleet, wanted, namespace, app)
                 .thenApply(members -> members.stream().map(FleetMember::name).toList());
     }

@@ -1,8 +1,8 @@
 package io.jenkins.plugins.greyrelease.step.release;
 
-import static io.jenkins.plugins.greyrelease.step.CommonParameters.APP;
 import static io.jenkins.plugins.greyrelease.step.CommonParameters.NAMESPACE;
 
+import io.jenkins.plugins.greyrelease.manifest.WorkloadKind;
 import io.jenkins.plugins.greyrelease.plan.BatchSize;
 import io.jenkins.plugins.greyrelease.plan.Spread;
 import io.jenkins.plugins.greyrelease.release.Batches;
@@ -12,7 +12,9 @@ import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec.OnFailure;
 import io.jenkins.plugins.greyrelease.release.Timing;
 import io.jenkins.plugins.greyrelease.release.TrafficPolicy;
+import io.jenkins.plugins.greyrelease.release.WorkloadPolicy;
 import io.jenkins.plugins.greyrelease.runtime.NamePatterns;
+import io.jenkins.plugins.greyrelease.step.AppName;
 import io.jenkins.plugins.greyrelease.step.ArgumentReader;
 import io.jenkins.plugins.greyrelease.step.ClusterChoice;
 import io.jenkins.plugins.greyrelease.step.CommonParameters;
@@ -28,7 +30,7 @@ import java.util.regex.Pattern;
 /**
  * The arguments of {@code rollback}.
  *
- * @param app the name of the Deployment
+ * @param app the name of the workload
  * @param namespace the app's namespace in every cluster
  * @param clusters cluster names or {@code label:value} selectors, in order; if empty, all clusters that run the app, in
  *     reverse order
@@ -41,6 +43,7 @@ import java.util.regex.Pattern;
  */
 public record RollbackArgs(
         String app,
+        WorkloadKind kind,
         String namespace,
         List<String> clusters,
         Optional<String> to,
@@ -70,7 +73,7 @@ public record RollbackArgs(
     public static final StepSpec SPEC = StepSpec.of("rollback", "roll an app back")
             .help("Rolls an app back to an earlier version by restoring the pod template of that version.")
             .parameters(
-                    APP,
+                    AppName.PARAMETER,
                     NAMESPACE,
                     CLUSTERS,
                     TO,
@@ -94,8 +97,10 @@ public record RollbackArgs(
      */
     public static RollbackArgs from(Map<String, Object> given) {
         ArgumentReader reader = new ArgumentReader(SPEC, given);
+        AppName name = AppName.of(reader.get(AppName.PARAMETER));
         RollbackArgs args = new RollbackArgs(
-                reader.get(APP),
+                name.name(),
+                name.kind(),
                 reader.get(NAMESPACE),
                 reader.get(CLUSTERS),
                 reader.find(TO),
@@ -138,6 +143,7 @@ public record RollbackArgs(
                 Timing.DEFAULT,
                 FailurePolicy.DEFAULT.with(OnFailure.PAUSE, OnFailure.PAUSE, 0),
                 TrafficPolicy.DEFAULT,
+                WorkloadPolicy.DEFAULT.with(kind),
                 false,
                 ClusterChoice.without(without, names));
     }

@@ -1,12 +1,13 @@
 package io.jenkins.plugins.greyrelease.step.release;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
-import io.jenkins.plugins.greyrelease.disruption.round.NodeFit;
 import io.jenkins.plugins.greyrelease.kube.Cluster;
 import io.jenkins.plugins.greyrelease.kube.Kind;
+import io.jenkins.plugins.greyrelease.kube.NodeFit;
 import io.jenkins.plugins.greyrelease.kube.Selector;
 import io.jenkins.plugins.greyrelease.manifest.SpreadPatch;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
@@ -68,7 +69,7 @@ final class SpreadCheck {
     }
 
     private CompletableFuture<Finding> read(Cluster cluster, ReleaseSpec spec) {
-        return cluster.get(Kind.DEPLOYMENT, spec.namespace(), spec.app())
+        return cluster.get(spec.kind(), spec.namespace(), spec.app())
                 .thenCompose(app -> Workloads.label(app, ReleaseLabels.RELEASE).isEmpty()
                         ? cluster.list(Kind.NODE, null, Selector.EVERYTHING)
                                 .thenApply(nodes -> new Finding(false, problem(cluster.name(), app, nodes.items())))
@@ -82,9 +83,9 @@ final class SpreadCheck {
                 });
     }
 
-    private Optional<String> problem(String cluster, Deployment app, List<Node> nodes) {
+    private Optional<String> problem(String cluster, HasMetadata app, List<Node> nodes) {
         List<Node> usable = nodes.stream()
-                .filter(NodeFit.of(app.getSpec().getTemplate().getSpec())::allows)
+                .filter(NodeFit.of(WorkloadFields.template(app).getSpec())::allows)
                 .toList();
         long missing = usable.stream()
                 .map(node -> node.getMetadata().getLabels())

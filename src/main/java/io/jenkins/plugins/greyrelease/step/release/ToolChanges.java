@@ -116,17 +116,13 @@ record ToolChanges(StepEnvironment host, CanaryBatchArgs args, ToolArgument argu
     }
 
     private void requireApp(HelmRevision rendered, HelmChart chart) {
-        List<String> names = new ManifestSet(chart.chart(), rendered.objects())
-                .deployments().stream()
-                        .filter(each -> each.getMetadata().getNamespace().equals(args.namespace()))
-                        .map(each -> each.getMetadata().getName())
-                        .toList();
-        if (!names.contains(args.app())) {
+        List<String> names = new ManifestSet(chart.chart(), rendered.objects()).apps(args.namespace());
+        if (!names.contains(args.appName().toString())) {
             throw DeployException.failed(
                     names.isEmpty()
-                            ? "it has no Deployment in namespace " + args.namespace()
-                                    + ". StatefulSets and DaemonSets cannot be released in batches"
-                            : "it has no Deployment named " + args.app() + ". Set 'app' to its main Deployment ("
+                            ? "it has no Deployment, StatefulSet or DaemonSet in namespace " + args.namespace()
+                            : "it has no " + args.workload().kind().title() + " named " + args.app()
+                                    + ". Set 'app' to its main workload ("
                                     + String.join(", ", names) + "), and the key \"release\" of 'helm' to "
                                     + chart.release());
         }

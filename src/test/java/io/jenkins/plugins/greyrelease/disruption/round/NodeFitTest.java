@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.api.model.NodeSelectorRequirement;
 import io.fabric8.kubernetes.api.model.NodeSelectorTerm;
+import io.jenkins.plugins.greyrelease.kube.NodeFit;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

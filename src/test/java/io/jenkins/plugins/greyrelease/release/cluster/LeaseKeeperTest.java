@@ -46,7 +46,7 @@ class LeaseKeeperTest {
                 Extensions.INCLUDED,
                 holder,
                 proof,
-                WorkloadStrategies.DEFAULT,
+                WorkloadStrategies.ALL,
                 Deployer.NONE);
         return new LeaseKeeper(connection, Specs.of("cart").build(), holder, process, clock::execute);
     }

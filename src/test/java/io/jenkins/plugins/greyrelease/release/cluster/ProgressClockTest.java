@@ -52,7 +52,8 @@ class ProgressClockTest {
                         now,
                         Duration.ZERO,
                         false,
-                        ""),
+                        "",
+                        List.of()),
                 now);
     }
 

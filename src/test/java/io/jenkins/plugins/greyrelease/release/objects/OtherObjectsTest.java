@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.jenkins.plugins.greyrelease.manifest.Manifests;
 import io.jenkins.plugins.greyrelease.manifest.NewDeployment;
 import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadKind;
 import io.jenkins.plugins.greyrelease.release.Release;
 import io.jenkins.plugins.greyrelease.release.ReleaseResult;
 import io.jenkins.plugins.greyrelease.release.ReleaseResult.Outcome;
@@ -187,9 +188,9 @@ class OtherObjectsTest {
         String text = "---\n" + String.join("\n---\n", objects);
         return new Change.Manifest(
                 "cart.yaml",
-                NewDeployment.read("cart.yaml", text, Rig.NS, "cart"),
+                NewDeployment.read("cart.yaml", text, Rig.NS, WorkloadKind.DEPLOYMENT, "cart"),
                 Optional.empty(),
-                NewDeployment.others("cart.yaml", text, Rig.NS, "cart"));
+                NewDeployment.others("cart.yaml", text, Rig.NS, WorkloadKind.DEPLOYMENT, "cart"));
     }
 
     private void installEverywhere(String deployment) {

@@ -42,7 +42,8 @@ class AppObjectsTest {
                         List.of(),
                         List.of(),
                         List.of(),
-                        TrafficObjects.NONE)
+                        TrafficObjects.NONE,
+                        List.of())
                 .serving(List.of(POD));
     }
 

@@ -30,7 +30,8 @@ class LiveAppReaderTest {
             List.of(),
             List.of(),
             List.of(),
-            TrafficObjects.NONE);
+            TrafficObjects.NONE,
+            List.of());
 
     private final Rig rig =
             new Rig(5, "c1").app("cart", 3).app("web", 2).app("mail", 1).settled();
@@ -112,7 +113,8 @@ class LiveAppReaderTest {
                 List.of(),
                 List.of(),
                 List.of(),
-                TrafficObjects.NONE);
+                TrafficObjects.NONE,
+                List.of());
     }
 
     private AppObjects read(AppObjects known) {

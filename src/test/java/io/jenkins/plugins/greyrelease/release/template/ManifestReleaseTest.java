@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 import io.jenkins.plugins.greyrelease.manifest.ManifestJson;
 import io.jenkins.plugins.greyrelease.manifest.NewDeployment;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadKind;
 import io.jenkins.plugins.greyrelease.release.BatchReport;
 import io.jenkins.plugins.greyrelease.release.Release;
 import io.jenkins.plugins.greyrelease.release.ReleaseResult;
@@ -176,7 +177,8 @@ class ManifestReleaseTest {
     }
 
     private static Deployment file(String image, String container) {
-        return NewDeployment.read("cart.yaml", """
+        return (Deployment) NewDeployment.read(
+                "cart.yaml", """
             apiVersion: apps/v1
             kind: Deployment
             metadata: {name: cart, namespace: shop, labels: {app: cart}}
@@ -190,7 +192,7 @@ class ManifestReleaseTest {
                     - name: cart
                       image: %s
                       %s
-            """.formatted(image, container), Rig.NS, "cart");
+            """.formatted(image, container), Rig.NS, WorkloadKind.DEPLOYMENT, "cart");
     }
 
     /** Adds the last-applied annotation, as {@code kubectl apply} does. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.jenkins.plugins.greyrelease.hpa.Autoscalers;
 import io.jenkins.plugins.greyrelease.manifest.NewDeployment;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadKind;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec.Change;
 import java.util.List;
 import java.util.Optional;
@@ -76,7 +77,8 @@ class UnappliedFieldsTest {
     }
 
     private static Deployment deployment(String metadata, String spec) {
-        return NewDeployment.read("cart.yaml", """
+        return (Deployment)
+                NewDeployment.read("cart.yaml", """
             apiVersion: apps/v1
             kind: Deployment
             metadata:
@@ -88,6 +90,6 @@ class UnappliedFieldsTest {
               template:
                 metadata: {labels: {app: cart}}
                 spec: {containers: [{name: cart, image: 'cart:1'}]}
-            """.formatted(metadata, spec), "shop", "cart");
+            """.formatted(metadata, spec), "shop", WorkloadKind.DEPLOYMENT, "cart");
     }
 }

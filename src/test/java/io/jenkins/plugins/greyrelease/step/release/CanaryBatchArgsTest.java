@@ -14,6 +14,7 @@ import io.jenkins.plugins.greyrelease.release.ReleaseSpec.Capacity;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec.OnFailure;
 import io.jenkins.plugins.greyrelease.release.Timing;
 import io.jenkins.plugins.greyrelease.release.TrafficPolicy;
+import io.jenkins.plugins.greyrelease.release.WorkloadPolicy;
 import io.jenkins.plugins.greyrelease.step.Parameter;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -59,6 +60,7 @@ class CanaryBatchArgsTest {
                         Timing.DEFAULT,
                         FailurePolicy.DEFAULT,
                         TrafficPolicy.DEFAULT,
+                        WorkloadPolicy.DEFAULT,
                         false,
                         List.of()));
     }

@@ -2,6 +2,7 @@ package io.jenkins.plugins.greyrelease.release.workload.deployment;
 
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
 import io.jenkins.plugins.greyrelease.release.ReleaseEvent;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction.Wait;
@@ -99,7 +100,7 @@ final class AdoptionDecision {
         boolean templateChanged = !TemplateHash.same(
                 stable.getSpec().getTemplate(), view.settings().template());
         boolean isComplete = templateChanged || updated == view.stableSpec();
-        return Deployments.observed(stable) && isComplete
+        return WorkloadFields.isObserved(stable) && isComplete
                 ? Optional.empty()
                 : Optional.of(new Wait(
                         Message.of(

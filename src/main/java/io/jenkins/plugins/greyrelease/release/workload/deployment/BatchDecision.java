@@ -2,6 +2,7 @@ package io.jenkins.plugins.greyrelease.release.workload.deployment;
 
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.jenkins.plugins.greyrelease.kube.Kind;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction.End;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction.Reached;
@@ -144,7 +145,9 @@ final class BatchDecision {
      */
     private static Optional<RolloutAction> awaitObserved(DeploymentView view) {
         boolean seen = view.canarySpec() > 0
-                || view.canary().filter(canary -> !Deployments.observed(canary)).isEmpty();
+                || view.canary()
+                        .filter(canary -> !WorkloadFields.isObserved(canary))
+                        .isEmpty();
         return seen
                 ? Optional.empty()
                 : CanaryHealth.late(view, "the Deployment controller")

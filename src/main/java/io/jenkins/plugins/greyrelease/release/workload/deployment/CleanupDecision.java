@@ -4,11 +4,9 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction;
-import io.jenkins.plugins.greyrelease.release.action.RolloutAction.End;
-import io.jenkins.plugins.greyrelease.release.action.RolloutAction.Reached;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction.Wait;
-import io.jenkins.plugins.greyrelease.release.action.RolloutGoal;
 import io.jenkins.plugins.greyrelease.release.decide.AutoscalerDecision;
+import io.jenkins.plugins.greyrelease.release.decide.LockDecision;
 import io.jenkins.plugins.greyrelease.release.state.FinishStep;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.runtime.Message;
@@ -36,23 +34,7 @@ final class CleanupDecision {
 
     /** The next action that must precede the removal of the labels, or empty if there is none. */
     static Optional<RolloutAction> before(DeploymentView view) {
-        return AutoscalerDecision.thaw(view).or(() -> canaryGone(view)).or(() -> keepLock(view));
-    }
-
-    private static Optional<RolloutAction> keepLock(DeploymentView view) {
-        // Check the labels instead of the cluster's target state. If a rollback is requested while the stable
-        // Deployment is adopting the canary's pods, the cluster completes the update to the new version and then rolls
-        // back.
-        boolean rolledBack = view.rollsBack() || view.settings().revert();
-        if (view.goal() instanceof RolloutGoal.Promote && view.goal().keepsLock() && !rolledBack) {
-            return Optional.of(new Wait("the app to be locked in the next cluster", Duration.ZERO));
-        }
-        return view.goal().keepsLock() && rolledBack
-                ? Optional.of(new Reached(
-                        End.RETURNED,
-                        view.settings().app() + " is running the old version again, and stays locked until the"
-                                + " rollback is recorded in every cluster of the release"))
-                : Optional.empty();
+        return AutoscalerDecision.thaw(view).or(() -> canaryGone(view)).or(() -> LockDecision.keep(view));
     }
 
     /** Waits for the garbage collector to orphan the ReplicaSets of a canary that is being deleted. */

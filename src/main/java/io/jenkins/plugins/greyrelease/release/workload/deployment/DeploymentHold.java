@@ -1,8 +1,10 @@
 package io.jenkins.plugins.greyrelease.release.workload.deployment;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
 import io.jenkins.plugins.greyrelease.release.snapshot.AppObjects;
 import io.jenkins.plugins.greyrelease.release.snapshot.RolloutView;
 import io.jenkins.plugins.greyrelease.release.state.FinishStep;
@@ -33,7 +35,19 @@ final class DeploymentHold implements WorkloadHold {
 
     @Override
     public boolean isObserved(HasMetadata workload) {
-        return Deployments.observed((Deployment) workload);
+        return WorkloadFields.isObserved((Deployment) workload);
+    }
+
+    @Override
+    public Optional<String> conflict(JsonNode before, JsonNode after) {
+        return Optional.of("spec.paused")
+                .filter(field ->
+                        before.path("spec").has("paused") || after.path("spec").has("paused"));
+    }
+
+    @Override
+    public boolean mustStartOldPods(RolloutView view) {
+        return Workloads.replicas(view.stable()) < view.desired();
     }
 
     @Override

@@ -4,10 +4,10 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
-import io.jenkins.plugins.greyrelease.deploy.Deployer;
 import io.jenkins.plugins.greyrelease.hpa.Autoscalers;
 import io.jenkins.plugins.greyrelease.kube.Cluster;
 import io.jenkins.plugins.greyrelease.kube.Kind;
+import io.jenkins.plugins.greyrelease.kube.Role;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction;
@@ -20,10 +20,8 @@ import io.jenkins.plugins.greyrelease.release.state.RolloutSettings;
 import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
 import io.jenkins.plugins.greyrelease.release.state.WorkloadRevision;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
-import io.jenkins.plugins.greyrelease.release.template.ImageSources;
 import io.jenkins.plugins.greyrelease.release.traffic.Neighbour;
 import io.jenkins.plugins.greyrelease.release.traffic.Track;
-import io.jenkins.plugins.greyrelease.release.traffic.TrafficBackends;
 import io.jenkins.plugins.greyrelease.release.workload.PreflightResult;
 import io.jenkins.plugins.greyrelease.release.workload.RolloutContext;
 import io.jenkins.plugins.greyrelease.release.workload.WorkloadHold;
@@ -90,14 +88,13 @@ public final class DeploymentStrategy implements WorkloadStrategy {
     }
 
     @Override
-    public CompletableFuture<PreflightResult> preflight(
-            FleetMember member,
-            ReleaseSpec spec,
-            String release,
-            ImageSources images,
-            TrafficBackends traffic,
-            Deployer deployer) {
-        return new Preflight(member, spec, release, images, traffic, deployer).check();
+    public List<Role> roles() {
+        return List.of();
+    }
+
+    @Override
+    public CompletableFuture<PreflightObjects> read(Cluster cluster, HasMetadata workload) {
+        return new PreflightReader(cluster, workload.getMetadata().getNamespace()).read((Deployment) workload);
     }
 
     @Override
@@ -129,13 +126,8 @@ public final class DeploymentStrategy implements WorkloadStrategy {
     }
 
     @Override
-    public Optional<WorkloadHold> hold() {
-        return Optional.of(DeploymentHold.INSTANCE);
-    }
-
-    @Override
-    public CompletableFuture<List<HasMetadata>> workloads(Cluster cluster, String namespace) {
-        return DeclaredObjects.workloads(cluster, namespace);
+    public WorkloadHold hold() {
+        return DeploymentHold.INSTANCE;
     }
 
     @Override

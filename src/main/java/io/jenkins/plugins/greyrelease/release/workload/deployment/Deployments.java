@@ -22,14 +22,6 @@ public final class Deployments {
         return FinishStep.HANDOVER.label().equals(Workloads.label(canary, ReleaseLabels.STEP));
     }
 
-    /** Whether the deployment controller has observed the latest spec. */
-    public static boolean observed(Deployment deployment) {
-        Long observedGeneration =
-                deployment.getStatus() == null ? null : deployment.getStatus().getObservedGeneration();
-        Long generation = deployment.getMetadata().getGeneration();
-        return generation == null || observedGeneration != null && observedGeneration >= generation;
-    }
-
     /** The revision number; 0 if it has none. */
     public static long revision(ReplicaSet set) {
         try {

@@ -53,7 +53,8 @@ public final class EvictablePodsReader {
                     slices.join(),
                     List.of(),
                     List.of(),
-                    TrafficObjects.NONE);
+                    TrafficObjects.NONE,
+                    List.of());
             return new EvictablePods.Sides(
                     stable, canary.join(), sets.join(), pods.join(), objects.serving(pods.join()));
         });

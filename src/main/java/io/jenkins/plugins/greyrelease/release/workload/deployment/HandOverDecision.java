@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 import io.jenkins.plugins.greyrelease.kube.DeleteOptions;
 import io.jenkins.plugins.greyrelease.kube.DeleteOptions.Propagation;
 import io.jenkins.plugins.greyrelease.kube.Kind;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
 import io.jenkins.plugins.greyrelease.release.ReleaseEvent;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction.Wait;
@@ -229,7 +230,7 @@ final class HandOverDecision {
      * desired number of pods.
      */
     static Optional<RolloutAction> ready(DeploymentView view, Deployment canary) {
-        if (!Deployments.observed(view.stable()) || !Deployments.observed(canary)) {
+        if (!WorkloadFields.isObserved(view.stable()) || !WorkloadFields.isObserved(canary)) {
             return Optional.of(new Wait("the Deployment controller to observe the latest changes", Duration.ZERO));
         }
         ReplicaSet handed = canaryReplicaSet(view).orElseThrow();

@@ -2,6 +2,7 @@ package io.jenkins.plugins.greyrelease.release.workload.deployment;
 
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
 import io.jenkins.plugins.greyrelease.release.ReleaseEvent;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
@@ -99,7 +100,7 @@ record HeldHandOver(DeploymentView view) {
                     .writeLive("setting Deployment " + view.settings().app() + " to the "
                             + CountText.of(pods, "replica") + " of its old ReplicaSet");
         }
-        return isOrphan(set) && Deployments.observed(view.stable())
+        return isOrphan(set) && WorkloadFields.isObserved(view.stable())
                 ? ReplicaSetWrites.reattach(set, view.stable())
                 : new RolloutAction.Wait("the Deployment controller to observe the latest changes", Duration.ZERO);
     }

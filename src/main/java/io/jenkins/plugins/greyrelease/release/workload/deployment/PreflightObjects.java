@@ -13,11 +13,15 @@ import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.jenkins.plugins.greyrelease.kube.Kind;
+import io.jenkins.plugins.greyrelease.plan.Problems;
 import io.jenkins.plugins.greyrelease.release.state.WorkloadRevision;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
-import java.util.LinkedHashMap;
+import io.jenkins.plugins.greyrelease.release.workload.PreflightRequest;
+import io.jenkins.plugins.greyrelease.release.workload.PreflightResult;
+import io.jenkins.plugins.greyrelease.release.workload.WorkloadObjects;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /**
@@ -40,10 +44,11 @@ record PreflightObjects(
         List<ResourceQuota> quotas,
         List<LimitRange> limitRanges,
         List<PersistentVolumeClaim> claims,
-        List<HasMetadata> applied) {
+        List<HasMetadata> applied)
+        implements WorkloadObjects {
 
-    /** Returns the objects as they will be after the release has applied the given ones. */
-    PreflightObjects after(List<HasMetadata> planned, PodTemplateSpec template) {
+    @Override
+    public PreflightObjects after(List<HasMetadata> planned, PodTemplateSpec template) {
         List<HasMetadata> mounted = planned.stream()
                 .filter(each -> template.getSpec().getVolumes().stream()
                         .flatMap(volume -> Stream.ofNullable(volume.getPersistentVolumeClaim()))
@@ -52,30 +57,19 @@ record PreflightObjects(
                 .toList();
         return new PreflightObjects(
                 stable,
-                replaced(Kind.DEPLOYMENT, deployments, planned),
+                WorkloadObjects.replaced(Kind.DEPLOYMENT, deployments, planned),
                 replicaSets,
-                replaced(Kind.SERVICE, services, planned),
-                replaced(Kind.PDB, budgets, planned),
-                replaced(Kind.NETWORK_POLICY, networkPolicies, planned),
-                replaced(Kind.DESTINATION_RULE, destinationRules, planned),
-                replaced(Kind.HPA, hpas, planned),
-                replaced(Kind.SCALED_OBJECT, scaledObjects, planned),
-                replaced(Kind.VPA, vpas, planned),
+                WorkloadObjects.replaced(Kind.SERVICE, services, planned),
+                WorkloadObjects.replaced(Kind.PDB, budgets, planned),
+                WorkloadObjects.replaced(Kind.NETWORK_POLICY, networkPolicies, planned),
+                WorkloadObjects.replaced(Kind.DESTINATION_RULE, destinationRules, planned),
+                WorkloadObjects.replaced(Kind.HPA, hpas, planned),
+                WorkloadObjects.replaced(Kind.SCALED_OBJECT, scaledObjects, planned),
+                WorkloadObjects.replaced(Kind.VPA, vpas, planned),
                 quotas,
                 limitRanges,
-                replaced(Kind.PVC, claims, mounted),
+                WorkloadObjects.replaced(Kind.PVC, claims, mounted),
                 planned);
-    }
-
-    private static <T extends HasMetadata> List<T> replaced(Kind<T> kind, List<T> live, List<HasMetadata> planned) {
-        Map<String, T> byName = new LinkedHashMap<>();
-        live.forEach(each -> byName.put(each.getMetadata().getName(), each));
-        planned.stream()
-                .filter(each ->
-                        each.getKind().equals(kind.kind()) && kind.type().isInstance(each))
-                .forEach(each ->
-                        byName.put(each.getMetadata().getName(), kind.type().cast(each)));
-        return List.copyOf(byName.values());
     }
 
     /** The stable Deployment's ReplicaSets. */
@@ -83,8 +77,30 @@ record PreflightObjects(
         return owned(stable, replicaSets);
     }
 
-    List<WorkloadRevision> revisions() {
-        return Deployments.asRevisions(owned());
+    @Override
+    public List<Deployment> siblings() {
+        return deployments;
+    }
+
+    @Override
+    public List<WorkloadRevision> revisionsOf(HasMetadata workload) {
+        return Deployments.asRevisions(owned((Deployment) workload, replicaSets));
+    }
+
+    @Override
+    public List<HasMetadata> autoscalers() {
+        return Stream.<HasMetadata>concat(hpas.stream(), scaledObjects.stream()).toList();
+    }
+
+    @Override
+    public CompletableFuture<PreflightResult> checkUpdate(
+            PreflightRequest request, Optional<PodTemplateSpec> wanted, Problems problems) {
+        return new DeploymentPreflight(request).evaluate(this, wanted, problems);
+    }
+
+    @Override
+    public CompletableFuture<PreflightResult> checkInstall(PreflightRequest request, HasMetadata wanted) {
+        return new DeploymentPreflight(request).evaluateInstall(this, (Deployment) wanted);
     }
 
     /** The ReplicaSets that the given Deployment controls. */

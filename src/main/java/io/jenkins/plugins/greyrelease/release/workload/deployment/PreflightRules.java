@@ -8,8 +8,7 @@ import io.jenkins.plugins.greyrelease.kube.LimitDefaults;
 import io.jenkins.plugins.greyrelease.kube.Selector;
 import io.jenkins.plugins.greyrelease.plan.Problems;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
-import io.jenkins.plugins.greyrelease.release.objects.AppliedBy;
-import io.jenkins.plugins.greyrelease.release.preflight.ManagingTool;
+import io.jenkins.plugins.greyrelease.release.preflight.OwnerRules;
 import io.jenkins.plugins.greyrelease.release.preflight.QuotaCheck;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.SurgeLimits;
@@ -37,9 +36,7 @@ final class PreflightRules {
             String canaryName,
             Problems problems) {
         workload(objects, problems);
-        if (!spec.gitopsHandled() && !involvesOwner(spec, objects.stable())) {
-            owner(objects.stable(), problems);
-        }
+        OwnerRules.check(spec, objects.stable(), problems);
         if (canaryName.length() > NamePatterns.MAX_LABEL_LENGTH) {
             problems.add("the canary's name " + canaryName + " would be " + canaryName.length()
                     + " characters long, but names used as label values are limited to " + NamePatterns.MAX_LABEL_LENGTH
@@ -190,42 +187,6 @@ final class PreflightRules {
                     + stable.getMetadata().getNamespace());
         }
         return Optional.empty();
-    }
-
-    /** Whether the release changes the Deployment through the tool that manages it, or undoes such a release. */
-    private static boolean involvesOwner(ReleaseSpec spec, Deployment stable) {
-        boolean reconciles =
-                ManagingTool.of(stable).filter(ManagingTool::reconciles).isPresent();
-        return reconciles
-                ? spec.commitsToGit()
-                : spec.change() instanceof ReleaseSpec.Change.Delegated
-                        || spec.isRollback() && AppliedBy.of(stable).isPresent();
-    }
-
-    private static void owner(Deployment stable, Problems problems) {
-        var labels = Optional.ofNullable(stable.getMetadata().getLabels()).orElse(Map.of());
-        String tracker = "Helm".equals(labels.get("app.kubernetes.io/managed-by")) ? "Helm" : null;
-        Optional.ofNullable(tracker)
-                .or(() -> ManagingTool.of(stable).map(ManagingTool::title))
-                .ifPresent(owner -> problems.add(named(stable) + " is managed by " + owner
-                        + ", which would revert the release. Release the version that you want with "
-                        + (ManagingTool.of(stable)
-                                        .filter(ManagingTool::reconciles)
-                                        .isPresent()
-                                ? "the commands of 'gitops'"
-                                : "'helm'")
-                        + ". Alternatively, make the pipeline write the new version to the source that "
-                        + owner
-                        + " deploys from, and set 'gitops' to 'handled'"));
-    }
-
-    /** Returns a warning if the Deployment is owned by a controller. Otherwise, returns empty. */
-    static Optional<String> controlled(Deployment stable) {
-        return Workloads.controller(stable.getMetadata())
-                .map(owner -> named(stable) + " is owned by " + owner.getKind() + "/" + owner.getName()
-                        + ", whose controller might restore the old version. That would"
-                        + " pause or revert the release. Set the version in " + owner.getKind() + "/" + owner.getName()
-                        + " instead, or make the pipeline update that object too and set 'gitops' to 'handled'");
     }
 
     private static void autoscaling(PreflightObjects objects, Problems problems) {

@@ -14,6 +14,7 @@ import io.jenkins.plugins.greyrelease.release.PodLimits;
 import io.jenkins.plugins.greyrelease.release.Rig;
 import io.jenkins.plugins.greyrelease.release.Timing;
 import io.jenkins.plugins.greyrelease.release.TrafficPolicy;
+import io.jenkins.plugins.greyrelease.release.WorkloadPolicy;
 import io.jenkins.plugins.greyrelease.release.state.RolloutSettings;
 import io.jenkins.plugins.greyrelease.release.state.SurgeLimits;
 import java.lang.reflect.InvocationTargetException;
@@ -106,7 +107,9 @@ class DryRunWritesTest {
                 PodLimits.DEFAULT,
                 Timing.DEFAULT,
                 FailurePolicy.DEFAULT,
-                TrafficPolicy.DEFAULT);
+                TrafficPolicy.DEFAULT,
+                WorkloadPolicy.DEFAULT,
+                false);
         var future = new DryRunWrites(withPolicy(policy, rig.ports.get(CLUSTER)))
                 .problems(stable, settings, 3, rig.servers.get(CLUSTER).list(Kind.REPLICA_SET, Rig.NS, null));
         rig.until(future::isDone);

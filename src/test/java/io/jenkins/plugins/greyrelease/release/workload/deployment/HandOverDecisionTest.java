@@ -249,7 +249,8 @@ class HandOverDecisionTest {
                 snapshot.now(),
                 snapshot.progressedAt(),
                 true,
-                snapshot.handledCommand());
+                snapshot.handledCommand(),
+                List.of());
     }
 
     private static Deployment markObserved(Deployment deployment) {

@@ -15,18 +15,19 @@ import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.jenkins.plugins.greyrelease.Scenario;
-import io.jenkins.plugins.greyrelease.deploy.Deployer;
 import io.jenkins.plugins.greyrelease.extension.Extensions;
 import io.jenkins.plugins.greyrelease.image.Registries;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.Selector;
 import io.jenkins.plugins.greyrelease.kube.fleet.ClusterSpec;
+import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.Specs;
+import io.jenkins.plugins.greyrelease.release.fleet.ReleaseForecast;
+import io.jenkins.plugins.greyrelease.release.preflight.Preflight;
 import io.jenkins.plugins.greyrelease.release.state.SurgeLimits;
 import io.jenkins.plugins.greyrelease.release.template.ImageSources;
-import io.jenkins.plugins.greyrelease.release.traffic.TrafficBackends;
 import io.jenkins.plugins.greyrelease.release.workload.PreflightResult;
 import io.jenkins.plugins.greyrelease.simulator.VirtualTime;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.ApiServer;
@@ -394,8 +395,8 @@ class PreflightTest {
                         spec,
                         "x7f2k",
                         new ImageSources(Registries.NONE, time),
-                        new TrafficBackends(Extensions.INCLUDED),
-                        Deployer.NONE)
+                        ReleaseForecast.context(
+                                new Fleet(List.of()), Registries.NONE, time, "k"::repeat, Extensions.INCLUDED))
                 .check();
         time.runUntil(future::isDone, time.elapsed().plus(Duration.ofMinutes(1)));
         return future.join();

@@ -1,15 +1,12 @@
-package io.jenkins.plugins.greyrelease.disruption.round;
+package io.jenkins.plugins.greyrelease.kube;
 
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeSelectorRequirement;
 import io.fabric8.kubernetes.api.model.NodeSelectorTerm;
 import io.fabric8.kubernetes.api.model.PodSpec;
-import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Taint;
 import io.fabric8.kubernetes.api.model.Toleration;
-import io.jenkins.plugins.greyrelease.kube.PodResources;
-import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -21,7 +18,6 @@ import java.util.regex.Pattern;
  */
 public record NodeFit(Map<String, String> selector, List<NodeSelectorTerm> terms, List<Toleration> tolerations) {
     private static final String HOSTNAME = "kubernetes.io/hostname";
-    private static final long DEFAULT_MAX_PODS = 110;
     private static final Pattern INTEGER = Pattern.compile("-?\\d{1,18}");
 
     public static NodeFit of(PodSpec pod) {
@@ -39,38 +35,6 @@ public record NodeFit(Map<String, String> selector, List<NodeSelectorTerm> terms
                 && affinity.getPodAntiAffinity().getRequiredDuringSchedulingIgnoredDuringExecution() != null
                 && affinity.getPodAntiAffinity().getRequiredDuringSchedulingIgnoredDuringExecution().stream()
                         .anyMatch(each -> HOSTNAME.equals(each.getTopologyKey()));
-    }
-
-    /** Returns the pod's resource requests as the scheduler counts them. */
-    public static ResourceAmount requests(PodSpec pod) {
-        Map<String, BigDecimal> requests = PodResources.requests(pod);
-        return new ResourceAmount(
-                requests.getOrDefault("cpu", BigDecimal.ZERO)
-                        .multiply(BigDecimal.valueOf(1000))
-                        .longValue(),
-                requests.getOrDefault("memory", BigDecimal.ZERO).longValue(),
-                1);
-    }
-
-    /** Returns the node's allocatable resources. The resource requests of the pods on the node are not subtracted. */
-    public static ResourceAmount allocatable(Node node) {
-        Map<String, Quantity> allocatable =
-                node.getStatus() == null || node.getStatus().getAllocatable() == null
-                        ? Map.of()
-                        : node.getStatus().getAllocatable();
-        return new ResourceAmount(
-                amount(allocatable.get("cpu"), 1000),
-                amount(allocatable.get("memory"), 1),
-                allocatable.containsKey("pods") ? amount(allocatable.get("pods"), 1) : DEFAULT_MAX_PODS);
-    }
-
-    /** Scales a quantity by {@code unit}: 250m of CPU with a unit of 1000 is 250. */
-    private static long amount(Quantity quantity, long unit) {
-        return quantity == null
-                ? 0
-                : quantity.getNumericalAmount()
-                        .multiply(BigDecimal.valueOf(unit))
-                        .longValue();
     }
 
     /** Whether the pod is allowed to run on the node. Does not check whether the node is cordoned. */

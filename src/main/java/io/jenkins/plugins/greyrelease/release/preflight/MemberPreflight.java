@@ -1,23 +1,25 @@
-package io.jenkins.plugins.greyrelease.release.workload.deployment;
+package io.jenkins.plugins.greyrelease.release.preflight;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.PermissionReview;
 import io.jenkins.plugins.greyrelease.kube.RbacPermission;
+import io.jenkins.plugins.greyrelease.kube.Role;
 import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadKind;
 import io.jenkins.plugins.greyrelease.plan.Problems;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec.Change;
 import io.jenkins.plugins.greyrelease.release.objects.Follower;
 import io.jenkins.plugins.greyrelease.release.objects.ObjectChange;
 import io.jenkins.plugins.greyrelease.release.objects.ObjectPlanner;
-import io.jenkins.plugins.greyrelease.release.preflight.ReleaseRemarks;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.release.template.LastApplied;
 import io.jenkins.plugins.greyrelease.release.version.RevisionHistory;
 import io.jenkins.plugins.greyrelease.release.workload.PreflightResult;
+import io.jenkins.plugins.greyrelease.release.workload.WorkloadObjects;
+import io.jenkins.plugins.greyrelease.release.workload.WorkloadStrategy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,25 +27,24 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** Checks the Deployments that are released together with the app, and the permissions for changing other objects. */
+/** Checks the workloads that are released together with the app, and the permissions for changing other objects. */
 record MemberPreflight(Preflight app) {
     /**
-     * The result for one Deployment.
+     * The result for one workload.
      *
      * @param follower empty if there are problems, or if the pod template does not change
      */
     record Result(Optional<Follower> follower, List<String> problems, List<String> warnings) {}
 
     /**
-     * Runs the same checks as for the app's own Deployment.
+     * Runs the same checks as for the app's own workload.
      *
-     * @param change the Deployment's own part of the release
+     * @param change the workload's own part of the release
      * @param applied the objects that the release applies before it starts a pod
      */
     CompletableFuture<Result> check(
             ObjectPlanner.Planned fields, PodTemplateSpec template, Change change, List<HasMetadata> applied) {
-        Deployment live = (Deployment) fields.live().orElseThrow();
-        String name = live.getMetadata().getName();
+        HasMetadata live = fields.live().orElseThrow();
         String holder = Workloads.label(live, ReleaseLabels.RELEASE);
         if (!holder.isEmpty()) {
             return CompletableFuture.completedFuture(new Result(
@@ -52,12 +53,28 @@ record MemberPreflight(Preflight app) {
                             + ". Wait for that release to finish, or roll it back"),
                     List.of()));
         }
-        Preflight preflight = app.of(app.spec().forFollower(name, change));
-        return new PreflightReader(app.member().cluster(), app.spec().namespace())
-                .read(live)
-                .thenCompose(objects ->
-                        preflight.evaluate(objects.after(applied, template), Optional.of(template), new Problems()))
+        Preflight preflight = app.of(app.spec().forFollower(live, change));
+        WorkloadStrategy strategy = app.strategies().of(live);
+        return missingPermissions(strategy)
+                .thenCompose(missing -> missing.isEmpty()
+                        ? strategy.read(app.member().cluster(), live)
+                                .thenCompose(objects -> preflight.evaluate(
+                                        objects.after(applied, template), Optional.of(template), new Problems()))
+                        : CompletableFuture.completedFuture(app.refused(Optional.of(live), missing)))
                 .thenApply(result -> result(fields, change, result));
+    }
+
+    private CompletableFuture<List<String>> missingPermissions(WorkloadStrategy strategy) {
+        List<RbacPermission> permissions = strategy.roles().stream()
+                .flatMap(role -> role.permissions().stream())
+                .toList();
+        return permissions.isEmpty()
+                ? CompletableFuture.completedFuture(List.of())
+                : PermissionReview.missing(
+                                app.member().cluster(), permissions, app.spec().namespace())
+                        .thenApply(missing -> missing.stream()
+                                .map(each -> Preflight.describe(each, strategy.roles()))
+                                .toList());
     }
 
     private static Result result(ObjectPlanner.Planned fields, Change change, PreflightResult result) {
@@ -97,12 +114,21 @@ record MemberPreflight(Preflight app) {
         return PermissionReview.missing(
                         app.member().cluster(), permissions, app.spec().namespace())
                 .thenApply(missing -> missing.stream()
-                        .map(each -> each.describe() + ". See examples/rbac/manifests.yaml")
+                        .map(each -> each.describe() + ". See examples/rbac/"
+                                + roleFor(each.right().kind()).file())
                         .toList());
     }
 
-    /** Returns the revision number of the Deployment's current pod template. */
-    static long revision(PreflightObjects objects) {
+    private Role roleFor(Kind<?> kind) {
+        return Stream.of(WorkloadKind.values())
+                .filter(each -> each.kind().equals(kind))
+                .flatMap(each -> app.strategies().of(each).roles().stream())
+                .findFirst()
+                .orElse(Role.MANIFESTS);
+    }
+
+    /** Returns the revision number of the workload's current pod template. */
+    static long revision(WorkloadObjects objects) {
         return RevisionHistory.of("", objects.stable(), objects.revisions())
                 .now()
                 .number();

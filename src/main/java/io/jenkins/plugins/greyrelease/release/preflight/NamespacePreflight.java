@@ -1,4 +1,4 @@
-package io.jenkins.plugins.greyrelease.release.workload.deployment;
+package io.jenkins.plugins.greyrelease.release.preflight;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -8,7 +8,6 @@ import io.jenkins.plugins.greyrelease.kube.KubeException;
 import io.jenkins.plugins.greyrelease.kube.Role;
 import io.jenkins.plugins.greyrelease.kube.WriteOptions;
 import io.jenkins.plugins.greyrelease.manifest.ObjectContent;
-import io.jenkins.plugins.greyrelease.release.preflight.ManifestRules;
 import io.jenkins.plugins.greyrelease.release.workload.PreflightResult;
 import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.util.ArrayList;

@@ -1,15 +1,15 @@
-package io.jenkins.plugins.greyrelease.release.workload.deployment;
+package io.jenkins.plugins.greyrelease.release.preflight;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.jenkins.plugins.greyrelease.kube.Cluster;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
 import io.jenkins.plugins.greyrelease.release.PodImages;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
-import io.jenkins.plugins.greyrelease.release.preflight.PodNeedsCheck;
 import io.jenkins.plugins.greyrelease.release.preflight.PodNeedsCheck.Findings;
-import io.jenkins.plugins.greyrelease.release.preflight.ServicePortCheck;
 import io.jenkins.plugins.greyrelease.release.template.ImageSources;
+import io.jenkins.plugins.greyrelease.release.workload.WorkloadObjects;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -17,10 +17,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Checks that the new pods can start and serve: their images, the objects that they need, and their ports. */
-record NewPodsCheck(Cluster cluster, ReleaseSpec spec, ImageSources images) {
+public record NewPodsCheck(Cluster cluster, ReleaseSpec spec, ImageSources images) {
     /** Checks pods that replace running pods. A rollback is blocked only by a missing image. */
-    CompletableFuture<Findings> ofUpdate(PreflightObjects objects, PodTemplateSpec wanted) {
-        PodTemplateSpec running = objects.stable().getSpec().getTemplate();
+    public CompletableFuture<Findings> ofUpdate(WorkloadObjects objects, PodTemplateSpec wanted) {
+        PodTemplateSpec running = WorkloadFields.template(objects.stable());
         CompletableFuture<Findings> registries = images.of(wanted, running, earlier(objects))
                 .thenApply(result -> new Findings(result.lacks(), result.unproven()));
         if (spec.isRollback()) {
@@ -41,7 +41,7 @@ record NewPodsCheck(Cluster cluster, ReleaseSpec spec, ImageSources images) {
     }
 
     /** Checks the pods of a first installation. */
-    CompletableFuture<Findings> ofInstall(PreflightObjects objects, PodTemplateSpec wanted) {
+    public CompletableFuture<Findings> ofInstall(WorkloadObjects objects, PodTemplateSpec wanted) {
         PodTemplateSpec nothing =
                 new PodTemplateSpecBuilder().withNewSpec().endSpec().build();
         return images.lacks(wanted)
@@ -54,9 +54,9 @@ record NewPodsCheck(Cluster cluster, ReleaseSpec spec, ImageSources images) {
     }
 
     /** Returns the images in the app's revision history. Nodes might still have these images in their caches. */
-    private static Set<String> earlier(PreflightObjects objects) {
-        return objects.owned().stream()
-                .flatMap(each -> PodImages.of(each.getSpec().getTemplate()).stream())
+    private static Set<String> earlier(WorkloadObjects objects) {
+        return objects.revisions().stream()
+                .flatMap(each -> PodImages.of(each.template()).stream())
                 .collect(Collectors.toUnmodifiableSet());
     }
 

@@ -1,10 +1,8 @@
-package io.jenkins.plugins.greyrelease.release.workload.deployment;
+package io.jenkins.plugins.greyrelease.release.preflight;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
-import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 import io.jenkins.plugins.greyrelease.deploy.DeployTool;
 import io.jenkins.plugins.greyrelease.deploy.HelmChart;
 import io.jenkins.plugins.greyrelease.deploy.HelmHistory;
@@ -20,7 +18,6 @@ import io.jenkins.plugins.greyrelease.release.objects.Journal;
 import io.jenkins.plugins.greyrelease.release.objects.KeptObject;
 import io.jenkins.plugins.greyrelease.release.objects.ObjectChange;
 import io.jenkins.plugins.greyrelease.release.objects.ObjectPlanner;
-import io.jenkins.plugins.greyrelease.release.preflight.ChartChanges;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.release.template.NewTemplate;
 import io.jenkins.plugins.greyrelease.release.version.RevisionHistory;
@@ -38,22 +35,15 @@ import java.util.stream.Stream;
 /** Checks whether Helm can upgrade, install or roll back a release in one cluster, and computes the {@link Journal}. */
 record HelmPreflight(HeldPreflight held) {
 
-    /** Returns an empty Deployment that stands for an app whose chart has not been installed or rendered yet. */
-    static Deployment notRendered(ReleaseSpec spec) {
-        return new DeploymentBuilder()
-                .withNewMetadata()
-                .withName(spec.app())
-                .withNamespace(spec.namespace())
-                .endMetadata()
-                .withNewSpec()
-                .withNewSelector()
-                .endSelector()
-                .withNewTemplate()
-                .withNewSpec()
-                .endSpec()
-                .endTemplate()
-                .endSpec()
-                .build();
+    /** Returns an empty workload that stands for an app whose chart has not been installed or rendered yet. */
+    static ObjectNode notRendered(ReleaseSpec spec) {
+        ObjectNode empty = Json.createObjectNode()
+                .put("apiVersion", spec.kind().apiVersion())
+                .put("kind", spec.kind().kind());
+        empty.withObjectProperty("metadata").put("name", spec.app()).put("namespace", spec.namespace());
+        empty.withObject("/spec/selector");
+        empty.withObject("/spec/template/spec");
+        return empty;
     }
 
     private ReleaseSpec spec() {
@@ -64,7 +54,7 @@ record HelmPreflight(HeldPreflight held) {
         return held.app().member().cluster();
     }
 
-    private Deployment stable() {
+    private HasMetadata stable() {
         return held.objects().stable();
     }
 
@@ -84,11 +74,12 @@ record HelmPreflight(HeldPreflight held) {
             return Optional.of("Helm release " + release + " is at " + pending.get()
                     + ". Wait for that operation to end. If it was interrupted, run 'helm rollback'");
         }
-        boolean exists = held.deployment(spec().app()).isPresent();
+        boolean exists = held.sibling(spec().app()).isPresent();
         if (exists ? !KeptObject.belongsTo(release, stable()) : history.latest().isPresent()) {
             return Optional.of(
-                    "Helm release " + release + " has no running Deployment named " + spec().app()
-                            + ". Set 'app' to the release's main Deployment, and the key \"release\" of 'helm' to the name that 'helm list' shows");
+                    "Helm release " + release + " has no running "
+                            + spec().workload().kind().title() + " named " + spec().app()
+                            + ". Set 'app' to the release's main workload, and the key \"release\" of 'helm' to the name that 'helm list' shows");
         }
         return history.deployed().isEmpty() && !Workloads.isBeingInstalled(stable())
                 ? Optional.of("Helm release " + release + " has no deployed revision in the Secrets of namespace "
@@ -100,12 +91,16 @@ record HelmPreflight(HeldPreflight held) {
     private CompletableFuture<ChartComparison> compare(HelmHistory history, HelmRevision wanted) {
         List<HasMetadata> deployed =
                 history.deployed().map(entry -> entry.content().objects()).orElse(List.of());
-        return ChartComparison.of(cluster(), spec(), new ChartChanges(spec().namespace(), deployed, wanted.objects()));
+        return ChartComparison.of(
+                cluster(),
+                spec(),
+                held.app().strategies(),
+                new ChartChanges(spec().namespace(), deployed, wanted.objects()));
     }
 
     private CompletableFuture<PreflightResult> upgrade(
             ReleaseSpec.Change.Delegated change, HelmHistory history, HelmRevision rendered, ChartComparison compared) {
-        if (!change.isRenderedBy(rendered) || compared.deployment(spec().app()).isEmpty()) {
+        if (!change.isRenderedBy(rendered) || compared.app(spec()).isEmpty()) {
             return refused(
                     List.of(
                             "the chart or its values have changed since the step started. Restore them, or start a new release"));
@@ -119,12 +114,16 @@ record HelmPreflight(HeldPreflight held) {
                         .isPresent()) {
             return CompletableFuture.completedFuture(held.done());
         }
-        ObjectPlanner.Planned own = compared.deployment(spec().app()).orElseThrow();
+        ObjectPlanner.Planned own = compared.app(spec()).orElseThrow();
         PodTemplateSpec predicted = WorkloadFields.template(own.predicted());
         boolean createsNamespace = installs && own.lacksNamespace();
         List<String> problems =
                 new ArrayList<>(createsNamespace ? compared.changes().problems() : compared.problems());
         problems.addAll(installs ? List.of() : compared.harms(change.acceptsSharedConfig()));
+        problems.addAll(installs ? List.of() : ManifestRules.newDaemonSets(compared.planned()));
+        compared.conflict(own, !installs)
+                .filter(each -> !problems.contains(each))
+                .ifPresent(problems::add);
         change.images().stream()
                 .filter(image -> !PodImages.includes(predicted, image))
                 .forEach(
@@ -140,7 +139,7 @@ record HelmPreflight(HeldPreflight held) {
             return refused(problems);
         }
         HelmPlan plan = plan(chart.release(), chart.kubeContext(), 0, history, rendered, compared);
-        PodTemplateSpec running = stable().getSpec().getTemplate();
+        PodTemplateSpec running = WorkloadFields.template(stable());
         Function<PodTemplateSpec, Delegation> delegation = template -> new Delegation(
                 DeployTool.Type.HELM,
                 chart.timeout().toSeconds(),
@@ -183,7 +182,7 @@ record HelmPreflight(HeldPreflight held) {
     private CompletableFuture<PreflightResult> check(
             PodTemplateSpec template, ChartComparison compared, Function<PodTemplateSpec, Delegation> delegation) {
 
-        return held.check(template, compared.followers(spec().app()), compared.applied(), delegation)
+        return held.check(template, compared.followers(spec()), compared.applied(), delegation)
                 .thenApply(result -> result instanceof PreflightResult.Ready ready
                         ? ready.with(ready.journal(), compared.sharedConfig())
                         : result);
@@ -198,12 +197,8 @@ record HelmPreflight(HeldPreflight held) {
                 .map(live -> plan.fromRevision() == 0 ? replacement(own) : ObjectChange.none(live))
                 .orElseGet(() -> new ObjectChange(Json.createObjectNode(), content, content));
         Journal journal = new Journal(Journal.NO_REVISION, workload, List.of(), List.of(), delegation);
-        Deployment wanted = ((Deployment) own.predicted())
-                .edit()
-                .editSpec()
-                .withReplicas(Math.max(1, Workloads.replicas(own.predicted())))
-                .endSpec()
-                .build();
+        HasMetadata wanted =
+                WorkloadFields.withReplicas(own.predicted(), Math.max(1, Workloads.replicas(own.predicted())));
         return held.app()
                 .evaluateInstall(held.objects().after(compared.applied(), delegation.newTemplate()), wanted)
                 .thenApply(result -> result instanceof PreflightResult.Ready ready
@@ -256,7 +251,7 @@ record HelmPreflight(HeldPreflight held) {
                                                         "",
                                                         "",
                                                         "",
-                                                        stable().getSpec().getTemplate(),
+                                                        WorkloadFields.template(stable()),
                                                         template,
                                                         false,
                                                         !compared.sharedConfig().isEmpty(),

@@ -1,11 +1,11 @@
-package io.jenkins.plugins.greyrelease.release.workload.deployment;
+package io.jenkins.plugins.greyrelease.release.preflight;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.jenkins.plugins.greyrelease.deploy.DeployScripts;
 import io.jenkins.plugins.greyrelease.deploy.DeployTool;
 import io.jenkins.plugins.greyrelease.manifest.ObjectContent;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
 import io.jenkins.plugins.greyrelease.plan.Problems;
 import io.jenkins.plugins.greyrelease.release.PodImages;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
@@ -18,6 +18,7 @@ import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.release.template.NewTemplate;
 import io.jenkins.plugins.greyrelease.release.workload.PreflightResult;
+import io.jenkins.plugins.greyrelease.release.workload.WorkloadObjects;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,16 +27,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The checks that every Deployment needs before it is held, whichever tool applies its new version. */
-record HeldPreflight(Preflight app, PreflightObjects objects) {
+/** The checks that every workload needs before it is held, whichever tool applies its new version. */
+record HeldPreflight(Preflight app, WorkloadObjects objects) {
 
     /**
-     * A Deployment other than the app's own.
+     * A workload other than the app's own.
      *
      * @param template its predicted pod template
-     * @param mayChange false if the Deployment is held only as a precaution, and is left out if it cannot be held
+     * @param mayChange false if the workload is held only as a precaution, and is left out if it cannot be held
      */
-    record Other(Deployment live, PodTemplateSpec template, boolean mayChange) {}
+    record Other(HasMetadata live, PodTemplateSpec template, boolean mayChange) {}
 
     /**
      * @param applied the objects that the tool applies
@@ -83,7 +84,7 @@ record HeldPreflight(Preflight app, PreflightObjects objects) {
     }
 
     private CompletableFuture<MemberPreflight.Result> check(Other other, List<HasMetadata> applied) {
-        PodTemplateSpec running = other.live().getSpec().getTemplate();
+        PodTemplateSpec running = WorkloadFields.template(other.live());
         boolean isSame = TemplateHash.same(running, other.template());
         ObjectPlanner.Planned fields =
                 new ObjectPlanner.Planned(ObjectChange.none(other.live()), Optional.of(other.live()), List.of());
@@ -101,8 +102,9 @@ record HeldPreflight(Preflight app, PreflightObjects objects) {
                         other.mayChange() ? result.warnings() : List.of()));
     }
 
-    Optional<Deployment> deployment(String name) {
-        return objects.deployments().stream()
+    Optional<HasMetadata> sibling(String name) {
+        return objects.siblings().stream()
+                .map(HasMetadata.class::cast)
                 .filter(each -> each.getMetadata().getName().equals(name))
                 .findFirst();
     }
@@ -142,7 +144,7 @@ record HeldPreflight(Preflight app, PreflightObjects objects) {
         ObjectPlanner planner =
                 new ObjectPlanner(app.member().cluster(), app.spec().namespace());
         return Futures.all(Stream.concat(Stream.of(app.spec().app()), scripts.workloads().stream())
-                        .flatMap(name -> deployment(name).stream())
+                        .flatMap(name -> sibling(name).stream())
                         .map(live -> planner.find(ObjectContent.of(live)))
                         .toList())
                 .thenApply(found -> found.stream()
@@ -156,7 +158,7 @@ record HeldPreflight(Preflight app, PreflightObjects objects) {
 
     /** The effect of a script is unknown, so each Deployment is checked as if only its image changed. */
     private CompletableFuture<PreflightResult> scripts(ReleaseSpec.Change.Delegated change, DeployScripts scripts) {
-        PodTemplateSpec running = objects.stable().getSpec().getTemplate();
+        PodTemplateSpec running = WorkloadFields.template(objects.stable());
         String image = change.image().map(ReleaseSpec.Change.Image::image).orElse("");
         if (scripts.type() == DeployTool.Type.GITOPS
                 && PodImages.includes(running, image)
@@ -169,9 +171,9 @@ record HeldPreflight(Preflight app, PreflightObjects objects) {
                 .filter(each -> !TemplateHash.same(each, running))
                 .orElseGet(() -> NewTemplate.marked(running, change.fingerprint()));
         List<Other> others = new ArrayList<>();
-        scripts.workloads().forEach(name -> deployment(name)
+        scripts.workloads().forEach(name -> sibling(name)
                 .ifPresentOrElse(
-                        live -> others.add(new Other(live, live.getSpec().getTemplate(), true)),
+                        live -> others.add(new Other(live, WorkloadFields.template(live), true)),
                         () -> problems.add("Deployment " + name + " does not exist in namespace "
                                 + app.spec().namespace() + ". Check the key \"workloads\" of '"
                                 + scripts.type().parameter() + "'")));

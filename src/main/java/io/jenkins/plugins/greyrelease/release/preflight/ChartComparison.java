@@ -1,23 +1,22 @@
-package io.jenkins.plugins.greyrelease.release.workload.deployment;
+package io.jenkins.plugins.greyrelease.release.preflight;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.jenkins.plugins.greyrelease.kube.Cluster;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.manifest.ObjectContent;
 import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadKind;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.objects.ObjectChange;
 import io.jenkins.plugins.greyrelease.release.objects.ObjectKinds;
 import io.jenkins.plugins.greyrelease.release.objects.ObjectPlanner;
-import io.jenkins.plugins.greyrelease.release.preflight.ChartChanges;
-import io.jenkins.plugins.greyrelease.release.preflight.ObjectRules;
 import io.jenkins.plugins.greyrelease.release.state.KubeCalls;
 import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
+import io.jenkins.plugins.greyrelease.release.workload.Strategies;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,11 +33,16 @@ import java.util.stream.Stream;
  * @param planned the objects that could be compared with the cluster
  */
 record ChartComparison(
-        ChartChanges changes, List<ObjectPlanner.Planned> planned, ObjectRules rules, List<String> problems) {
+        ChartChanges changes,
+        List<ObjectPlanner.Planned> planned,
+        ObjectRules rules,
+        Strategies strategies,
+        List<String> problems) {
     private static final String GENERATED_SECRET =
             ". If the chart generates the content in each upgrade, give it fixed values instead";
 
-    static CompletableFuture<ChartComparison> of(Cluster cluster, ReleaseSpec spec, ChartChanges changes) {
+    static CompletableFuture<ChartComparison> of(
+            Cluster cluster, ReleaseSpec spec, Strategies strategies, ChartChanges changes) {
         ObjectPlanner planner = new ObjectPlanner(cluster, spec.namespace());
         List<HasMetadata> files =
                 changes.after().stream().filter(changes::isCompared).toList();
@@ -53,27 +57,32 @@ record ChartComparison(
                                     .thenCompose(live -> planner.upgrade(changes.previous(file, live), content, live));
                         })
                         .toList())
-                .thenCombine(DeclaredObjects.workloads(cluster, spec.namespace()), (planned, workloads) -> {
+                .thenCombine(KubeCalls.workloads(cluster, spec.namespace()), (planned, workloads) -> {
                     List<String> problems = new ArrayList<>(changes.problems());
                     Map<String, PodTemplateSpec> updated = new TreeMap<>();
                     for (int i = 0; i < files.size(); i++) {
                         ObjectPlanner.Planned each = planned.get(i);
                         problems.addAll(each.problems());
-                        if (each.live().orElse(null) instanceof Deployment live) {
+                        if (isHeld(each)) {
+                            HasMetadata live = each.live().orElseThrow();
                             changes.replicasProblem(files.get(i), live).ifPresent(problems::add);
                             updated.put(Workloads.named(live), WorkloadFields.template(each.predicted()));
                         }
                     }
                     return new ChartComparison(
-                            changes, planned, ObjectRules.of(spec, changes.after(), updated, workloads), problems);
+                            changes,
+                            planned,
+                            ObjectRules.of(spec, changes.after(), updated, workloads),
+                            strategies,
+                            problems);
                 });
     }
 
     private static boolean isHeld(ObjectPlanner.Planned object) {
-        return object.live().filter(Deployment.class::isInstance).isPresent();
+        return object.live().flatMap(WorkloadKind::of).isPresent();
     }
 
-    /** The changed objects that are not running Deployments. */
+    /** The changed objects that are not running workloads. */
     private List<ObjectPlanner.Planned> others() {
         return planned.stream()
                 .filter(each -> !isHeld(each) && each.change().differs())
@@ -87,20 +96,35 @@ record ChartComparison(
                 .toList();
     }
 
-    Optional<ObjectPlanner.Planned> deployment(String name) {
+    Optional<ObjectPlanner.Planned> app(ReleaseSpec spec) {
         return planned.stream()
-                .filter(each -> each.change().named().equals(Kind.DEPLOYMENT.named(name)))
+                .filter(each -> each.change().named().equals(spec.kind().named(spec.app())))
                 .findFirst();
     }
 
-    List<HeldPreflight.Other> followers(String app) {
+    List<HeldPreflight.Other> followers(ReleaseSpec spec) {
         return planned.stream()
-                .filter(each -> isHeld(each) && !each.change().name().equals(app))
+                .filter(each -> isHeld(each)
+                        && !each.change().named().equals(spec.kind().named(spec.app())))
+                .filter(each -> conflict(each, true).isEmpty())
                 .map(each -> new HeldPreflight.Other(
-                        (Deployment) each.live().orElseThrow(),
-                        WorkloadFields.template(each.predicted()),
-                        replacesPods(each)))
+                        each.live().orElseThrow(), WorkloadFields.template(each.predicted()), replacesPods(each)))
                 .toList();
+    }
+
+    /**
+     * Returns why Helm would lift the hold of a workload. Helm 3 then replaces all pods, and Helm 4 reports a conflict.
+     *
+     * @param isChanged whether the workload's pods are replaced
+     */
+    Optional<String> conflict(ObjectPlanner.Planned workload, boolean isChanged) {
+        return workload.live().filter(live -> isChanged).flatMap(live -> strategies
+                .of(live)
+                .hold()
+                .conflict(changes.previous(live), changes.declared(live))
+                .map(field -> Workloads.named(live) + " sets " + field
+                        + " in the deployed or the new chart, so Helm would lift the hold and replace its pods without batches. Remove the field from the chart, or set its value to null. "
+                        + ChartChanges.PLAIN_UPGRADE));
     }
 
     private static boolean replacesPods(ObjectPlanner.Planned deployment) {
@@ -120,6 +144,9 @@ record ChartComparison(
                                 + " uses the Recreate strategy, so its old and new version cannot run at the same time. Upgrade it with a plain 'helm upgrade'");
         return Stream.of(
                         recreated,
+                        planned.stream()
+                                .filter(ChartComparison::isHeld)
+                                .flatMap(each -> conflict(each, replacesPods(each)).stream()),
                         others().stream()
                                 .flatMap(each -> rules
                                         .harm(each, acceptsSharedConfig)

@@ -1,9 +1,8 @@
-package io.jenkins.plugins.greyrelease.release.workload.deployment;
+package io.jenkins.plugins.greyrelease.release.preflight;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.jenkins.plugins.greyrelease.manifest.ObjectContent;
 import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
 import io.jenkins.plugins.greyrelease.plan.Problems;
@@ -12,14 +11,13 @@ import io.jenkins.plugins.greyrelease.release.objects.Journal;
 import io.jenkins.plugins.greyrelease.release.objects.ObjectChange;
 import io.jenkins.plugins.greyrelease.release.objects.ObjectKinds;
 import io.jenkins.plugins.greyrelease.release.objects.ObjectPlanner;
-import io.jenkins.plugins.greyrelease.release.preflight.ManifestRules;
-import io.jenkins.plugins.greyrelease.release.preflight.ObjectRules;
+import io.jenkins.plugins.greyrelease.release.preflight.DeclaredObjects.Declared;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.release.template.NewTemplate;
 import io.jenkins.plugins.greyrelease.release.version.RevisionHistory;
 import io.jenkins.plugins.greyrelease.release.workload.PreflightResult;
-import io.jenkins.plugins.greyrelease.release.workload.deployment.DeclaredObjects.Declared;
+import io.jenkins.plugins.greyrelease.release.workload.WorkloadObjects;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
 import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.util.ArrayList;
@@ -39,15 +37,15 @@ record ManifestsPreflight(Preflight app, MemberPreflight members, Change.Apply a
      * replaced in batches. The checks then test pods that started with the new objects, and the release becomes a
      * revision that can be rolled back.
      */
-    static PodTemplateSpec asNewRevision(PodTemplateSpec wanted, Deployment stable, Change change) {
+    static PodTemplateSpec asNewRevision(PodTemplateSpec wanted, HasMetadata stable, Change change) {
         if (!(change instanceof Change.Apply set)
-                || !RevisionHistory.isSameVersion(wanted, stable.getSpec().getTemplate())) {
+                || !RevisionHistory.isSameVersion(wanted, WorkloadFields.template(stable))) {
             return wanted;
         }
         return NewTemplate.marked(wanted, set.manifests().hash());
     }
 
-    CompletableFuture<PreflightResult> evaluate(PreflightObjects objects) {
+    CompletableFuture<PreflightResult> evaluate(WorkloadObjects objects) {
         Problems problems = new Problems();
         String namespace = app.spec().namespace();
         List<HasMetadata> files = apply.manifests().objects().stream()
@@ -59,7 +57,8 @@ record ManifestsPreflight(Preflight app, MemberPreflight members, Change.Apply a
         if (!problems.isEmpty()) {
             return refused(objects, problems);
         }
-        DeclaredObjects declared = new DeclaredObjects(app.member().cluster(), app.spec(), apply.manifests(), objects);
+        DeclaredObjects declared =
+                new DeclaredObjects(app.member().cluster(), app.spec(), app.strategies(), apply.manifests(), objects);
         return declared.compare(files, problems).thenCompose(all -> {
             if (problems.isEmpty()
                     && !Workloads.isBeingInstalled(objects.stable())
@@ -113,6 +112,10 @@ record ManifestsPreflight(Preflight app, MemberPreflight members, Change.Apply a
                 rules.sharedConfigWarning(planned.change()).ifPresent(warnings::add);
             }
         }
+        if (!Workloads.isBeingInstalled(declared.objects().stable())) {
+            ManifestRules.newDaemonSets(all.stream().map(Declared::planned).toList())
+                    .forEach(problems::add);
+        }
         rules.routesWithoutPods(all.stream()
                         .filter(Declared::changes)
                         .map(Declared::planned)
@@ -128,7 +131,7 @@ record ManifestsPreflight(Preflight app, MemberPreflight members, Change.Apply a
     private String recreateProblem(Declared deployment) {
         // The app's pods are replaced even if its template does not change. Only then does another app help.
         boolean anotherAppHelps = deployment.template().isEmpty()
-                && apply.manifests().deployments().stream()
+                && apply.manifests().releasable().stream()
                         .anyMatch(each -> !each.getMetadata().getName().equals(apply.app())
                                 && !isRecreated(ObjectContent.of(each)));
         return "uses the Recreate strategy, so its old and new version cannot run at the same time. "
@@ -156,7 +159,7 @@ record ManifestsPreflight(Preflight app, MemberPreflight members, Change.Apply a
 
     private CompletableFuture<PreflightResult> checkDeployments(
             DeclaredObjects declared, List<Declared> all, List<String> warnings) {
-        PreflightObjects objects = declared.objects();
+        WorkloadObjects objects = declared.objects();
         Declared own = own(all);
         List<ObjectPlanner.Planned> others = all.stream()
                 .filter(each -> each.changes() && each.template().isEmpty() && !isApp(each))
@@ -184,27 +187,23 @@ record ManifestsPreflight(Preflight app, MemberPreflight members, Change.Apply a
     }
 
     private CompletableFuture<PreflightResult> checkUpdate(
-            PreflightObjects objects, Declared own, List<HasMetadata> applied) {
-        PodTemplateSpec template =
-                asNewRevision(own.template().orElse(objects.stable().getSpec().getTemplate()), objects.stable(), apply);
+            WorkloadObjects objects, Declared own, List<HasMetadata> applied) {
+        PodTemplateSpec template = asNewRevision(
+                own.template().orElse(WorkloadFields.template(objects.stable())), objects.stable(), apply);
         return app.evaluate(objects.after(applied, template), Optional.of(template), new Problems());
     }
 
     private CompletableFuture<PreflightResult> checkInstall(
-            PreflightObjects objects, Declared own, List<HasMetadata> applied) {
-        Deployment admitted = (Deployment) own.planned().predicted();
-        PodTemplateSpec template = own.template().orElse(admitted.getSpec().getTemplate());
-        Deployment wanted = admitted.edit()
-                .editSpec()
-                .withReplicas(Workloads.replicas(own.file()))
-                .withTemplate(template)
-                .endSpec()
-                .build();
+            WorkloadObjects objects, Declared own, List<HasMetadata> applied) {
+        HasMetadata admitted = own.planned().predicted();
+        PodTemplateSpec template = own.template().orElse(WorkloadFields.template(admitted));
+        HasMetadata wanted = WorkloadFields.withTemplate(
+                WorkloadFields.withReplicas(admitted, Workloads.replicas(own.file())), template);
         return app.evaluateInstall(objects.after(applied, template), wanted);
     }
 
     private PreflightResult combine(
-            PreflightObjects objects,
+            WorkloadObjects objects,
             PreflightResult own,
             List<MemberPreflight.Result> followers,
             Journal journal,
@@ -228,11 +227,10 @@ record ManifestsPreflight(Preflight app, MemberPreflight members, Change.Apply a
     }
 
     private boolean isApp(Declared declared) {
-        return declared.file() instanceof Deployment
-                && declared.file().getMetadata().getName().equals(apply.app());
+        return Workloads.named(declared.file()).equals(app.spec().kind().named(apply.app()));
     }
 
-    private CompletableFuture<PreflightResult> refused(PreflightObjects objects, Problems problems) {
+    private CompletableFuture<PreflightResult> refused(WorkloadObjects objects, Problems problems) {
         return CompletableFuture.completedFuture(app.refused(Optional.of(objects.stable()), problems.found()));
     }
 }

@@ -1,9 +1,9 @@
-package io.jenkins.plugins.greyrelease.release.workload.deployment;
+package io.jenkins.plugins.greyrelease.release.preflight;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.jenkins.plugins.greyrelease.kube.KubeException;
 import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadKind;
 import io.jenkins.plugins.greyrelease.release.objects.AppliedBy;
 import io.jenkins.plugins.greyrelease.release.objects.Delegation;
 import io.jenkins.plugins.greyrelease.release.objects.Follower;
@@ -12,12 +12,12 @@ import io.jenkins.plugins.greyrelease.release.objects.JournalUndo;
 import io.jenkins.plugins.greyrelease.release.objects.ObjectChange;
 import io.jenkins.plugins.greyrelease.release.objects.ObjectKinds;
 import io.jenkins.plugins.greyrelease.release.objects.ObjectPlanner;
-import io.jenkins.plugins.greyrelease.release.preflight.ManagingTool;
 import io.jenkins.plugins.greyrelease.release.state.KubeCalls;
 import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.release.version.RevisionHistory;
 import io.jenkins.plugins.greyrelease.release.workload.PreflightResult;
+import io.jenkins.plugins.greyrelease.release.workload.WorkloadObjects;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,10 +28,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Extends a rollback with the other objects and Deployments that releases have changed since the target revision.
+ * Extends a rollback with the other objects and workloads that releases have changed since the target revision.
  * Whatever cannot be restored causes a warning, because it must not block the rollback of the app's pods.
  */
-record UndoPreflight(Preflight app, MemberPreflight members, PreflightObjects objects) {
+record UndoPreflight(Preflight app, MemberPreflight members, WorkloadObjects objects) {
     /** The part of the rollback that concerns one object. */
     private record Part(Optional<ObjectChange> change, Optional<Follower> follower, List<String> warnings) {}
 
@@ -63,14 +63,13 @@ record UndoPreflight(Preflight app, MemberPreflight members, PreflightObjects ob
                 });
     }
 
-    /** Some GitOps controllers leave no mark on the Deployment. */
+    /** Some GitOps controllers leave no mark on the workload. */
     private boolean followsGit(Map<String, Journal> history) {
         return history.values().stream()
                 .limit(1)
                 .flatMap(each -> each.delegated().stream())
                 .anyMatch(each -> each.followsGit()
-                        && TemplateHash.same(
-                                each.newTemplate(), objects.stable().getSpec().getTemplate()));
+                        && TemplateHash.same(each.newTemplate(), WorkloadFields.template(objects.stable())));
     }
 
     private CompletableFuture<PreflightResult.Ready> extend(
@@ -149,32 +148,34 @@ record UndoPreflight(Preflight app, MemberPreflight members, PreflightObjects ob
         return Futures.all(named.values().stream()
                         .map(each -> planner.find(each.after()))
                         .toList())
-                .thenCompose(found -> {
-                    Map<String, HasMetadata> live = new LinkedHashMap<>();
-                    found.forEach(each -> each.ifPresent(object -> live.put(Workloads.named(object), object)));
-                    JournalUndo undo = JournalUndo.of(journals, live, List.copyOf(objects.deployments()));
-                    List<HasMetadata> applied = undo.objects().values().stream()
-                            .filter(each -> !(each instanceof Deployment))
-                            .toList();
-                    return Futures.all(live.keySet().stream()
-                                    .map(name -> part(
-                                            planner,
-                                            live.get(name),
-                                            undo.objects().get(name),
-                                            applied))
-                                    .toList())
-                            .thenApply(parts -> combine(ready, parts, undo.left()));
-                });
+                .thenCombine(
+                        KubeCalls.workloads(app.member().cluster(), app.spec().namespace()), (found, workloads) -> {
+                            Map<String, HasMetadata> live = new LinkedHashMap<>();
+                            found.forEach(each -> each.ifPresent(object -> live.put(Workloads.named(object), object)));
+                            JournalUndo undo = JournalUndo.of(journals, live, workloads);
+                            List<HasMetadata> applied = undo.objects().values().stream()
+                                    .filter(each -> WorkloadKind.of(each).isEmpty())
+                                    .toList();
+                            return Futures.all(live.keySet().stream()
+                                            .map(name -> part(
+                                                    planner,
+                                                    live.get(name),
+                                                    undo.objects().get(name),
+                                                    applied))
+                                            .toList())
+                                    .thenApply(parts -> combine(ready, parts, undo.left()));
+                        })
+                .thenCompose(result -> result);
     }
 
     private CompletableFuture<Part> part(
             ObjectPlanner planner, HasMetadata live, HasMetadata wanted, List<HasMetadata> applied) {
-        return planner.replace(live, wanted, live instanceof Deployment).thenCompose(planned -> {
+        boolean isWorkload = WorkloadKind.of(live).isPresent();
+        return planner.replace(live, wanted, isWorkload).thenCompose(planned -> {
             if (!planned.problems().isEmpty()) {
                 return CompletableFuture.completedFuture(skipped(live, planned.problems()));
             }
-            if (live instanceof Deployment
-                    && !TemplateHash.same(WorkloadFields.template(live), WorkloadFields.template(wanted))) {
+            if (isWorkload && !TemplateHash.same(WorkloadFields.template(live), WorkloadFields.template(wanted))) {
                 return members.check(
                                 planned,
                                 WorkloadFields.template(wanted),
@@ -217,6 +218,6 @@ record UndoPreflight(Preflight app, MemberPreflight members, PreflightObjects ob
                 ? ready.with(journal, warnings)
                 : podsOnly(
                         ready.with(Optional.empty(), warnings),
-                        "the app's Deployment cannot be restored, or the objects are too large");
+                        "the app's workload cannot be restored, or the objects are too large");
     }
 }

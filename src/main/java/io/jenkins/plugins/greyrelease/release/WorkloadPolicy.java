@@ -1,0 +1,35 @@
+package io.jenkins.plugins.greyrelease.release;
+
+import io.jenkins.plugins.greyrelease.manifest.WorkloadKind;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The kind of the app's workload, and the options for StatefulSets and DaemonSets.
+ *
+ * @param firstNodes the labels of the nodes to which a DaemonSet's first batch is limited, each as {@code key=value}
+ * @param topologyKey the node label by whose values a DaemonSet's nodes are ordered and grouped
+ * @param allowsDowngrade whether the user has asked for an automatic rollback even if it includes a StatefulSet
+ */
+public record WorkloadPolicy(
+        WorkloadKind kind, List<String> firstNodes, Optional<String> topologyKey, boolean allowsDowngrade) {
+
+    public static final WorkloadPolicy DEFAULT =
+            new WorkloadPolicy(WorkloadKind.DEPLOYMENT, List.of(), Optional.empty(), false);
+
+    public WorkloadPolicy {
+        firstNodes = List.copyOf(firstNodes);
+    }
+
+    public WorkloadPolicy with(WorkloadKind other) {
+        return new WorkloadPolicy(other, firstNodes, topologyKey, allowsDowngrade);
+    }
+
+    /** Whether a node with these labels can be in the first batch. */
+    public boolean isFirst(Map<String, String> labels) {
+        return firstNodes.stream()
+                .map(each -> each.split("=", 2))
+                .allMatch(pair -> pair[1].equals(labels.get(pair[0])));
+    }
+}
