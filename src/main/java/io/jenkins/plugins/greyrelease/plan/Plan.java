@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The plan of a release: a list of waves. The waves determine when each cluster gets new pods, and how many pods it
@@ -15,12 +16,14 @@ import java.util.Map;
  * @param desired the desired number of pods in each cluster, in the order in which the request lists the clusters
  * @param waves the waves in order. If the spread is {@code sequence}, all waves of one cluster come before the waves of
  *     the next cluster
+ * @param whole the clusters in which all new pods start at once. Each has a single wave, whatever the batch sizes are
  */
-public record Plan(PlanRequest request, Map<String, Integer> desired, List<Wave> waves) {
+public record Plan(PlanRequest request, Map<String, Integer> desired, List<Wave> waves, Set<String> whole) {
 
     public Plan {
         desired = Collections.unmodifiableMap(new LinkedHashMap<>(desired));
         waves = List.copyOf(waves);
+        whole = Set.copyOf(whole);
     }
 
     /**
@@ -35,9 +38,14 @@ public record Plan(PlanRequest request, Map<String, Integer> desired, List<Wave>
      *     desired, or if the request is strict and the batches add up to more pods than desired
      */
     public static Plan of(PlanRequest request, Map<String, Integer> desired) {
+        return of(request, desired, Set.of());
+    }
+
+    /** Like {@link #of(PlanRequest, Map)}, with clusters that get all their pods in one wave. */
+    public static Plan of(PlanRequest request, Map<String, Integer> desired, Set<String> whole) {
         Map<String, Integer> ordered = ordered(request, desired);
         check(request, ordered);
-        return new Plan(request, ordered, WavePlanner.waves(request, ordered, List.of(), Map.of()));
+        return new Plan(request, ordered, WavePlanner.waves(request, ordered, List.of(), Map.of(), whole), whole);
     }
 
     /**
@@ -49,9 +57,9 @@ public record Plan(PlanRequest request, Map<String, Integer> desired, List<Wave>
      * @param currentWaves see {@link #resized}
      */
     public static Plan inProgress(
-            PlanRequest request, Map<String, Integer> desired, Map<String, Integer> currentWaves) {
+            PlanRequest request, Map<String, Integer> desired, Map<String, Integer> currentWaves, Set<String> whole) {
         Map<String, Integer> ordered = ordered(request, desired);
-        return new Plan(request, ordered, WavePlanner.waves(request, ordered, List.of(), currentWaves));
+        return new Plan(request, ordered, WavePlanner.waves(request, ordered, List.of(), currentWaves, whole), whole);
     }
 
     /**
@@ -71,7 +79,7 @@ public record Plan(PlanRequest request, Map<String, Integer> desired, List<Wave>
         Map<String, Integer> ordered = ordered(request, newDesired);
         return ordered.equals(desired)
                 ? this
-                : new Plan(request, ordered, WavePlanner.waves(request, ordered, done, currentWaves));
+                : new Plan(request, ordered, WavePlanner.waves(request, ordered, done, currentWaves, whole), whole);
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.jenkins.plugins.greyrelease.plan;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -79,7 +80,7 @@ public final class PlanJson {
 
     private static boolean followsFromItsRequest(Plan plan) {
         try {
-            return Plan.of(plan.request(), plan.desired()).equals(plan);
+            return Plan.of(plan.request(), plan.desired(), plan.whole()).equals(plan);
         } catch (BadArgumentsException e) {
             // The batches no longer cover the desired pods.
             return false;
@@ -114,12 +115,19 @@ public final class PlanJson {
             String policy,
             List<Wave> waves) {
 
-        private record Pods(String name, int pods) {}
+        private record Pods(
+                String name,
+                int pods,
+
+                @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+                boolean whole) {}
 
         static Document of(Plan plan) {
             PlanRequest request = plan.request();
             List<Pods> clusters = new ArrayList<>();
-            plan.desired().forEach((name, pods) -> clusters.add(new Pods(name, pods)));
+            plan.desired()
+                    .forEach((name, pods) ->
+                            clusters.add(new Pods(name, pods, plan.whole().contains(name))));
             return new Document(
                     KIND,
                     plan.hash(),
@@ -148,7 +156,8 @@ public final class PlanJson {
                                 maxParallel,
                                 strict,
                                 policy),
-                        desired);
+                        desired,
+                        clusters.stream().filter(Pods::whole).map(Pods::name).collect(Collectors.toSet()));
             } catch (IllegalArgumentException e) {
                 throw invalidPlan(file + ": not a valid plan file: " + e.getMessage());
             }

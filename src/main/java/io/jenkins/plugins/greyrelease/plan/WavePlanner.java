@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Converts batch sizes into the waves of one lane. A lane is a group of clusters that go through the batches together.
@@ -14,12 +15,14 @@ final class WavePlanner {
     private final Map<String, Integer> desired;
     private final int total;
     private final boolean even;
+    private final Set<String> whole;
     private final Map<String, Integer> placed = new LinkedHashMap<>();
 
-    private WavePlanner(Map<String, Integer> desired, boolean even) {
+    private WavePlanner(Map<String, Integer> desired, boolean even, Set<String> whole) {
         this.desired = desired;
         this.total = desired.values().stream().mapToInt(Integer::intValue).sum();
         this.even = even;
+        this.whole = whole;
         desired.keySet().forEach(cluster -> placed.put(cluster, 0));
     }
 
@@ -28,15 +31,20 @@ final class WavePlanner {
      *
      * @param done the completed waves, which are kept unchanged
      * @param currentWaves the number of the wave in progress, by cluster; each cluster remains a target of that wave
+     * @param whole see {@link Plan#whole}
      */
     static List<Wave> waves(
-            PlanRequest request, Map<String, Integer> desired, List<Wave> done, Map<String, Integer> currentWaves) {
+            PlanRequest request,
+            Map<String, Integer> desired,
+            List<Wave> done,
+            Map<String, Integer> currentWaves,
+            Set<String> whole) {
         if (request.spread() != Spread.SEQUENCE) {
-            return new WavePlanner(desired, request.spread() == Spread.EVEN)
+            return new WavePlanner(desired, request.spread() == Spread.EVEN, whole)
                     .lane(request.batches(), done, currentWaves);
         }
         List<Wave> waves = new ArrayList<>();
-        desired.forEach((cluster, pods) -> waves.addAll(new WavePlanner(Map.of(cluster, pods), false)
+        desired.forEach((cluster, pods) -> waves.addAll(new WavePlanner(Map.of(cluster, pods), false, whole)
                 .lane(
                         request.batches(),
                         done.stream().filter(w -> w.in(cluster).isPresent()).toList(),
@@ -63,6 +71,7 @@ final class WavePlanner {
                 steps.add(step(size));
             }
         }
+        mergeWholeClusters(steps.subList(done.size(), steps.size()));
         currentWaves.forEach((cluster, number) -> {
             while (steps.size() < number) {
                 steps.add(new LinkedHashMap<>());
@@ -118,6 +127,16 @@ final class WavePlanner {
             }
         }
         return step;
+    }
+
+    /** Moves all pods of each whole cluster to its first step, and drops the steps that become empty. */
+    private void mergeWholeClusters(List<Map<String, Integer>> steps) {
+        for (String cluster : whole) {
+            List<Map<String, Integer>> own =
+                    steps.stream().filter(step -> step.containsKey(cluster)).toList();
+            own.stream().skip(1).forEach(later -> own.get(0).merge(cluster, later.remove(cluster), Integer::sum));
+        }
+        steps.removeIf(Map::isEmpty);
     }
 
     private List<Wave> numbered(List<Map<String, Integer>> steps) {

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
@@ -56,6 +57,20 @@ class PlanJsonTest {
         Plan plan = PlanJson.read("plan.json", stored);
         assertThat(plan.hash()).isEqualTo(hash);
         assertThat(PlanJson.write(plan)).isEqualTo(stored);
+    }
+
+    @Test
+    void wholeClusterHasOneWaveAndKeepsThePlanHash() {
+        for (Spread spread : Spread.values()) {
+            Plan batched = plan(spread, 10);
+            Plan whole = Plan.of(batched.request(), batched.desired(), Set.of("c0"));
+            assertThat(whole.waves()).containsExactly(new Wave(1, 1, List.of(new Wave.Target("c0", 0, 10))));
+            assertThat(whole.resized(Map.of("c0", 20), List.of(), Map.of("c0", 1))
+                            .waves())
+                    .hasSize(1);
+            assertThat(whole.hash()).isEqualTo(batched.hash());
+            assertThat(PlanJson.read("plan.json", PlanJson.write(whole))).isEqualTo(whole);
+        }
     }
 
     @Test

@@ -350,7 +350,10 @@ public final class ReleaseStart {
         PlanRequest request = results.request();
         Plan plan;
         try {
-            plan = attached.isPresent() ? Plan.inProgress(request, desired, startedBatches) : Plan.of(request, desired);
+            Set<String> whole = WholeClusters.of(found);
+            plan = attached.isPresent()
+                    ? Plan.inProgress(request, desired, startedBatches, whole)
+                    : Plan.of(request, desired, whole);
         } catch (BadArgumentsException e) {
             return new Result.Refused(List.of(Message.plain(e.getMessage())));
         }

@@ -156,6 +156,17 @@ class FirstInstallTest {
     }
 
     @Test
+    void manifestsAreInstalledInThePlannedBatches() {
+        ManifestsRig shop = new ManifestsRig(1, A).installIn(Set.of());
+        watchChecks(shop);
+
+        assertThat(shop.run(shop.specs(false, true)).outcome()).isEqualTo(Outcome.RELEASED);
+        assertThat(shop.rig.checks)
+                .extracting(check -> check.places().get(0).canaryPods())
+                .containsExactly(1, 3, 4);
+    }
+
+    @Test
     void withoutInstallAMissingAppIsRejected() {
         ManifestsRig shop = new ManifestsRig(1, A).installIn(Set.of());
 

@@ -13,6 +13,7 @@ import io.jenkins.plugins.greyrelease.deploy.DeployException;
 import io.jenkins.plugins.greyrelease.deploy.DeployTool;
 import io.jenkins.plugins.greyrelease.deploy.HelmRevision;
 import io.jenkins.plugins.greyrelease.kube.Kind;
+import io.jenkins.plugins.greyrelease.plan.Spread;
 import io.jenkins.plugins.greyrelease.release.Release;
 import io.jenkins.plugins.greyrelease.release.ReleaseResult;
 import io.jenkins.plugins.greyrelease.release.ReleaseResult.Outcome;
@@ -25,6 +26,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Releases a chart with a simulated Helm. {@code RealHelmTest} does the same with the real program. */
 class HelmReleaseTest {
@@ -259,6 +262,18 @@ class HelmReleaseTest {
         killHelmOnce("");
         assertEnds(held.toVersion2().release(), Outcome.RELEASED);
         assertThat(held.helm(A).history().entries()).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @EnumSource(Spread.class)
+    void installationHasOneBatchAndOneCheckInEachCluster(Spread spread) {
+        shop.installIn(Set.of());
+        held.toVersion2().installs = true;
+        assertEnds(shop.run(held.specs().spread(spread)), Outcome.RELEASED);
+        assertThat(rig.checks.stream().flatMap(check -> check.places().stream()))
+                .extracting(place -> place.cluster() + " " + place.canaryPods())
+                .containsExactly(A + " 4", B + " 4");
+        assertThat(rig.hasLogged("1 of 4")).as(rig::tail).isFalse();
     }
 
     @Test
