@@ -49,13 +49,39 @@ final class KeyedArgument {
     }
 
     /** A semicolon separates keys only if a key follows it, so that it can also separate shell commands. */
-    static List<Map.Entry<String, String>> entries(String text, String firstKey) {
+    private static List<Map.Entry<String, String>> entries(String text, String firstKey) {
         String key = "[a-z][^\\s=;]*=";
         return Stream.of((text.matches("(?s)" + key + ".*") ? text : firstKey + "=" + text)
                         .split(";\\s*(?=" + key + "|$)"))
                 .map(part -> part.split("=", 2))
                 .map(pair -> Map.entry(pair[0], pair[1].strip()))
                 .toList();
+    }
+
+    /** Converts text to the equivalent map. Text that sets a key twice stays as it is, so that the step reports it. */
+    static Object asMap(Object value, String firstKey) {
+        if (!(value instanceof CharSequence text) || text.toString().isBlank()) {
+            return value;
+        }
+        Map<String, Object> map = new LinkedHashMap<>();
+        Map<String, Map<String, String>> chartValues = new LinkedHashMap<>();
+        for (Map.Entry<String, String> entry : entries(text.toString().strip(), firstKey)) {
+            String[] path = entry.getKey().split("\\.", 2);
+            Object previous = entry.getKey().matches("(set|setString)\\..+")
+                    ? chartValues
+                            .computeIfAbsent(path[0], key -> new LinkedHashMap<>())
+                            .put(path[1], entry.getValue())
+                    : map.put(
+                            entry.getKey(),
+                            entry.getKey().matches("values|workloads")
+                                    ? List.of(entry.getValue().split("\\s*,\\s*"))
+                                    : entry.getValue());
+            if (previous != null || map.containsKey(path[0]) && chartValues.containsKey(path[0])) {
+                return value;
+            }
+        }
+        map.putAll(chartValues);
+        return map;
     }
 
     void require(String key) {

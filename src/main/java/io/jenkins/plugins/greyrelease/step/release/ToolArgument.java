@@ -64,15 +64,15 @@ public record ToolArgument(DeployTool tool, boolean acceptsSharedConfig, boolean
         problems.throwIfAny(step.name());
     }
 
-    /** Converts the input of a form to arguments that {@link #checkPipeline} accepts. */
+    /**
+     * Converts the text of a form to the maps that a Jenkinsfile should have. In a map, a build parameter that a user inserts later cannot add keys.
+     */
     public static Map<String, Object> forPipeline(Map<String, Object> form) {
         Map<String, Object> arguments = new LinkedHashMap<>(form);
-        if (isCommandText(form.get(GITOPS.name()))) {
-            Map<String, String> commands = new LinkedHashMap<>();
-            KeyedArgument.entries(form.get(GITOPS.name()).toString().strip(), "apply")
-                    .forEach(each -> commands.put(each.getKey(), each.getValue()));
-            arguments.put(GITOPS.name(), commands);
-        }
+        arguments.computeIfPresent(HELM.name(), (name, value) -> KeyedArgument.asMap(value, "chart"));
+        arguments.computeIfPresent(DEPLOY.name(), (name, value) -> KeyedArgument.asMap(value, "apply"));
+        arguments.computeIfPresent(
+                GITOPS.name(), (name, value) -> isCommandText(value) ? KeyedArgument.asMap(value, "apply") : value);
         return arguments;
     }
 

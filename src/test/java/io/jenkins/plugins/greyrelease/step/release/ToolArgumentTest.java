@@ -99,4 +99,35 @@ class ToolArgumentTest {
         assertThat(ToolArgument.forPipeline(text)).containsEntry("gitops", Map.of("apply", "a", "undo", "b"));
         assertThatThrownBy(() -> read(Map.of("gitops", "./commit.sh hunter2"))).hasMessageNotContaining("hunter2");
     }
+
+    @Test
+    void formTextBecomesAMapWithTheSameMeaning() {
+        Map<String, Object> form = Map.of(
+                "helm", "chart=c; set.image.tag=2; values=a.yaml, b.yaml; set.args[0]=x; setString.id=007",
+                "deploy", "./deploy.sh; ./wait.sh");
+
+        Map<String, Object> pipeline = ToolArgument.forPipeline(form);
+
+        assertThat(pipeline)
+                .containsEntry("deploy", Map.of("apply", "./deploy.sh; ./wait.sh"))
+                .containsEntry(
+                        "helm",
+                        Map.of(
+                                "chart",
+                                "c",
+                                "values",
+                                List.of("a.yaml", "b.yaml"),
+                                "set",
+                                Map.of("image.tag", "2", "args[0]", "x"),
+                                "setString",
+                                Map.of("id", "007")));
+        form.forEach((name, text) -> assertThat(tool(name, pipeline.get(name))).isEqualTo(tool(name, text)));
+    }
+
+    @Test
+    void formTextThatSetsAKeyTwiceIsStillRejected() {
+        Map<String, Object> pipeline = ToolArgument.forPipeline(Map.of("helm", "chart=a; chart=b"));
+
+        assertThatThrownBy(() -> read(pipeline)).hasMessageContaining("occurs more than once");
+    }
 }
