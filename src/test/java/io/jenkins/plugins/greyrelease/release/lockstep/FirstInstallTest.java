@@ -157,7 +157,7 @@ class FirstInstallTest {
 
     @Test
     void manifestsAreInstalledInThePlannedBatches() {
-        ManifestsRig shop = new ManifestsRig(1, A).installIn(Set.of());
+        ManifestsRig shop = new ManifestsRig(1, A).installIn(Set.of()).put(deployment("cart", 4, "v2", "settings-1"));
         watchChecks(shop);
 
         assertThat(shop.run(shop.specs(false, true)).outcome()).isEqualTo(Outcome.RELEASED);
