@@ -133,6 +133,10 @@ public record Kind<T extends HasMetadata>(
     public static final Kind<GenericKubernetesResource> VIRTUAL_SERVICE =
             custom("networking.istio.io", "v1", "VirtualService", "virtualservices");
 
+    /** Traefik's HTTP routes. A release applies them with an app's manifests, but does not split their traffic. */
+    public static final Kind<GenericKubernetesResource> TRAEFIK_INGRESS_ROUTE =
+            custom("traefik.io", "v1alpha1", "IngressRoute", "ingressroutes");
+
     private static <T extends HasMetadata> Kind<T> namespaced(
             Class<T> type, String group, String version, String plural) {
         return new Kind<>(type, group, version, type.getSimpleName(), plural, true);

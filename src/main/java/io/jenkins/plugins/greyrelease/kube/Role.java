@@ -124,6 +124,7 @@ public record Role(
                                             Kind.GRPC_ROUTE,
                                             Kind.VIRTUAL_SERVICE,
                                             Kind.DESTINATION_RULE,
+                                            Kind.TRAEFIK_INGRESS_ROUTE,
                                             Kind.SCALED_OBJECT)
                                     .map(RbacPermission::toApply),
                             Stream.of(Kind.STATEFUL_SET, Kind.DAEMON_SET)

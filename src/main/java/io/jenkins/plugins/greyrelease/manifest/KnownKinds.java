@@ -38,6 +38,7 @@ public final class KnownKinds {
             Kind.HTTP_ROUTE,
             Kind.GRPC_ROUTE,
             Kind.VIRTUAL_SERVICE,
+            Kind.TRAEFIK_INGRESS_ROUTE,
             Kind.INGRESS,
             Kind.INGRESS_CLASS,
             Kind.TCP_ROUTE,

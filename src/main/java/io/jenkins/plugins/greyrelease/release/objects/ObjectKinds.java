@@ -38,6 +38,7 @@ public record ObjectKinds(List<String> additional) {
             "grpcroutes.gateway.networking.k8s.io",
             "virtualservices.networking.istio.io",
             "destinationrules.networking.istio.io",
+            "ingressroutes.traefik.io",
             "scaledobjects.keda.sh");
 
     public ObjectKinds {

@@ -146,6 +146,26 @@ class ManifestsRejectionsTest {
     }
 
     @Test
+    void aTraefikIngressRouteIsAppliedAndCheckedLikeOtherRoutes() {
+        String route =
+                "{apiVersion: traefik.io/v1alpha1, kind: IngressRoute, metadata: {name: cart}, spec: {routes: [{kind: Rule, match: 'Host(`shop.example`)', services: [{name: %s, port: 80}]}]}}";
+        assertThat(shop.install().put(route.formatted("cart")).release().outcome())
+                .as(shop.rig::tail)
+                .isEqualTo(Outcome.RELEASED);
+        assertThat(shop.written).anyMatch(each -> each.endsWith(" ingressroute/cart"));
+        shop.written.clear();
+
+        shop.put(deployment("cart", 4, "v2", "settings-1").replace("team: shop", "team: shop, version: v2"))
+                .put(service("cart", "port: 80")
+                        .replace("name: cart", "name: cart-v2")
+                        .replace("app: cart", "version: v2"))
+                .put(route.formatted("cart-v2"));
+
+        assertRejected(
+                shop.release(), "ingressroute/cart would send requests to service/cart-v2 before the first batch");
+    }
+
+    @Test
     void aSecretWhoseValuesWereNotStoredNeverCountsAsReleased() {
         shop.put(secret("db", "old")).install();
         shop.put(ObjectContent.withheld(ObjectContent.of(ManifestsRig.parse(secret("db", "new"))))
