@@ -15,6 +15,7 @@ public final class KnownKinds {
             Kind.REPLICA_SET,
             Kind.STATEFUL_SET,
             Kind.DAEMON_SET,
+            Kind.CONTROLLER_REVISION,
             Kind.POD,
             Kind.NODE,
             Kind.SERVICE,

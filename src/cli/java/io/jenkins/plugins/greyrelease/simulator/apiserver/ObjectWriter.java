@@ -82,6 +82,7 @@ final class ObjectWriter {
         T draft = Drafts.of(decoded, ObjectMetadata.forNewObject(object, request, uid(), now()));
         resetStatus(draft);
         draft = admit(request, null, plugins.filled(request, ApiDefaults.of(draft)));
+        TemplateGeneration.assign(null, draft);
         Validation.created(request, draft);
         plugins.check(request, draft);
         if (changeLog.store().find(kind, request.namespace(), request.name()) != null) {
@@ -102,6 +103,7 @@ final class ObjectWriter {
             ObjectShape.set(draft, "status", ObjectShape.get(current, "status"));
         }
         draft = admit(request, current, ApiDefaults.of(draft, current));
+        TemplateGeneration.assign(current, draft);
         boolean newSpec = !Objects.equals(ObjectShape.get(current, "spec"), ObjectShape.get(draft, "spec"));
         Validation.updated(request, current, draft, given.getResourceVersion() != null, newSpec);
         if (!newSpec && draft.equals(current)) {

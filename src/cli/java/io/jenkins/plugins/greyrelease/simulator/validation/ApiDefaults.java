@@ -52,8 +52,10 @@ public final class ApiDefaults {
             defaulted = deployment(withTemplateDefaults(deployment.getSpec(), before));
         } else if (object instanceof ReplicaSet replicaSet) {
             defaulted = replicaSet(withTemplateDefaults(replicaSet.getSpec(), before));
-        } else if (object instanceof StatefulSet || object instanceof DaemonSet) {
-            defaulted = withTemplateDefaults(spec, before);
+        } else if (object instanceof StatefulSet set) {
+            defaulted = StatefulSetDefaults.of(withTemplateDefaults(set.getSpec(), before));
+        } else if (object instanceof DaemonSet set) {
+            defaulted = DaemonSetDefaults.of(withTemplateDefaults(set.getSpec(), before));
         } else if (object instanceof Pod pod) {
             defaulted = PodDefaults.pod(pod.getSpec());
         } else if (object instanceof Service service) {

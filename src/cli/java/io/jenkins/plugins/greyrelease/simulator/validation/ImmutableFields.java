@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.jenkins.plugins.greyrelease.manifest.ObjectShape;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +15,7 @@ import java.util.Set;
 /** Rejects updates of immutable fields. */
 final class ImmutableFields {
 
-    private static final Set<String> APPS = Set.of("Deployment", "ReplicaSet", "StatefulSet", "DaemonSet");
+    private static final Set<String> APPS = Set.of("Deployment", "ReplicaSet", "DaemonSet");
 
     private ImmutableFields() {}
 
@@ -24,6 +25,9 @@ final class ImmutableFields {
     }
 
     static void check(ObjectProblems problems, HasMetadata before, HasMetadata after) {
+        if (before instanceof StatefulSet oldSet && after instanceof StatefulSet newSet && newSet.getSpec() != null) {
+            StatefulSetRules.checkUpdate(problems, oldSet.getSpec(), newSet.getSpec());
+        }
         if (APPS.contains(after.getKind())) {
             Object oldValue = selector(before);
             Object newValue = selector(after);

@@ -105,7 +105,7 @@ final class PolicyRules {
         }
     }
 
-    private static void atMost100Percent(ObjectProblems problems, String field, IntOrString amount) {
+    static void atMost100Percent(ObjectProblems problems, String field, IntOrString amount) {
         String text = amount == null ? null : amount.getStrVal();
         if (text != null
                 && PERCENT.matcher(text).matches()

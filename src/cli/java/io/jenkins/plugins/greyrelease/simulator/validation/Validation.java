@@ -120,10 +120,10 @@ public final class Validation {
     }
 
     private static void spec(ObjectProblems problems, HasMetadata object) {
-        if (object instanceof Deployment || object instanceof ReplicaSet) {
+        if (object instanceof Deployment || object instanceof ReplicaSet || object instanceof DaemonSet) {
             WorkloadRules.check(problems, object);
-        } else if (object instanceof StatefulSet || object instanceof DaemonSet) {
-            WorkloadRules.checkTemplate(problems, object instanceof StatefulSet set ? withClaimVolumes(set) : object);
+        } else if (object instanceof StatefulSet set) {
+            WorkloadRules.check(problems, withClaimVolumes(set));
         } else if (object instanceof Pod pod) {
             PodRules.check(problems, "spec", pod.getSpec());
         } else if (object instanceof ConfigMap map) {

@@ -4,10 +4,12 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentSpec;
 import io.fabric8.kubernetes.api.model.apps.DeploymentStrategy;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.jenkins.plugins.greyrelease.kube.Selector;
 import io.jenkins.plugins.greyrelease.manifest.ObjectShape;
 import java.util.Map;
@@ -43,13 +45,19 @@ final class WorkloadRules {
             problems.notNegative("spec.replicas", replicaSet.getSpec().getReplicas());
             problems.notNegative("spec.minReadySeconds", replicaSet.getSpec().getMinReadySeconds());
         }
+        if (object instanceof StatefulSet set && set.getSpec() != null) {
+            StatefulSetRules.check(problems, set.getSpec());
+        }
+        if (object instanceof DaemonSet set && set.getSpec() != null) {
+            DaemonSetRules.check(problems, set.getSpec());
+        }
         if (object instanceof Deployment deployment && deployment.getSpec() != null) {
             deployment(problems, deployment.getSpec());
         }
     }
 
     /** Checks the selector and template, which all workload kinds have. */
-    static void checkTemplate(ObjectProblems problems, HasMetadata object) {
+    private static void checkTemplate(ObjectProblems problems, HasMetadata object) {
         Object spec = ObjectShape.get(object, "spec");
         if (spec == null) {
             problems.required("spec");
@@ -128,7 +136,7 @@ final class WorkloadRules {
         }
     }
 
-    private static boolean isZero(IntOrString amount) {
+    static boolean isZero(IntOrString amount) {
         Integer number = amount.getIntVal();
         return number != null ? number == 0 : "0%".equals(amount.getStrVal());
     }
