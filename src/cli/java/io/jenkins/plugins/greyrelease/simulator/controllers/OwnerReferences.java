@@ -3,10 +3,9 @@ package io.jenkins.plugins.greyrelease.simulator.controllers;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
-import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.KubeException;
+import io.jenkins.plugins.greyrelease.manifest.ObjectShape;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.SimulatedApi;
 import java.util.ArrayList;
 import java.util.List;
@@ -111,22 +110,7 @@ public final class OwnerReferences {
         return result;
     }
 
-    @SuppressWarnings("unchecked")
     private static <T extends HasMetadata> T withOwners(T object, List<OwnerReference> owners) {
-        if (object instanceof ReplicaSet rs) {
-            return (T) rs.edit()
-                    .editMetadata()
-                    .withOwnerReferences(owners)
-                    .endMetadata()
-                    .build();
-        }
-        if (object instanceof Pod pod) {
-            return (T) pod.edit()
-                    .editMetadata()
-                    .withOwnerReferences(owners)
-                    .endMetadata()
-                    .build();
-        }
-        throw new IllegalArgumentException("cannot change the owner of a " + object.getKind());
+        return ObjectShape.with(object, "metadata", ObjectShape.with(object.getMetadata(), "ownerReferences", owners));
     }
 }

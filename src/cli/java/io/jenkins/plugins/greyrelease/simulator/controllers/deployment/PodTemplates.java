@@ -1,8 +1,6 @@
 package io.jenkins.plugins.greyrelease.simulator.controllers.deployment;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -11,22 +9,16 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 import io.jenkins.plugins.greyrelease.manifest.ObjectShape;
 import io.jenkins.plugins.greyrelease.runtime.Json;
-import java.nio.charset.StandardCharsets;
+import io.jenkins.plugins.greyrelease.simulator.controllers.TemplateText;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 
 /**
  * Compares and hashes pod templates. The comparison is semantic: absent and empty values are equal, and the
  * {@code pod-template-hash} label is ignored.
- *
- * <p>The hash uses the same algorithm (32-bit FNV-1a) and alphabet as Kubernetes, but the template is serialized
- * differently. ReplicaSet names therefore differ from those in a real cluster.
  */
 final class PodTemplates {
-    private static final String ALPHABET = "bcdfghjklmnpqrstvwxz2456789";
-
     private record Known(Long generation, PodTemplateSpec template, String text) {}
 
     /** Keyed by UID. Used only for lookups, so the iteration order is irrelevant. */
@@ -41,16 +33,7 @@ final class PodTemplates {
 
     /** Computes {@code pod-template-hash} from the template and the collision count. */
     String hash(Deployment d, Integer collisions) {
-        String text = text(d, d.getSpec().getTemplate()) + (collisions == null ? "" : "#" + collisions);
-        int hash = 0x811c9dc5;
-        for (byte each : text.getBytes(StandardCharsets.UTF_8)) {
-            hash = (hash ^ (each & 0xff)) * 0x01000193;
-        }
-        StringBuilder name = new StringBuilder();
-        for (char digit : Integer.toUnsignedString(hash).toCharArray()) {
-            name.append(ALPHABET.charAt(digit % ALPHABET.length()));
-        }
-        return name.toString();
+        return TemplateText.hash(text(d, d.getSpec().getTemplate()), collisions);
     }
 
     /** Removes a deleted object from the cache. */
@@ -107,31 +90,6 @@ final class PodTemplates {
         if (tree.path("metadata").path("labels") instanceof ObjectNode labels) {
             labels.remove(ReplicaSets.HASH);
         }
-        try {
-            return Json.writeValueAsString(stripped(tree));
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("pod template cannot be written as JSON", e);
-        }
-    }
-
-    private static JsonNode stripped(JsonNode node) {
-        if (node instanceof ObjectNode object) {
-            TreeMap<String, JsonNode> fields = new TreeMap<>();
-            for (Map.Entry<String, JsonNode> each : object.properties()) {
-                JsonNode value = stripped(each.getValue());
-                if (!value.isNull() && !(value.isContainerNode() && value.isEmpty())) {
-                    fields.put(each.getKey(), value);
-                }
-            }
-            ObjectNode result = Json.createObjectNode();
-            fields.forEach(result::set);
-            return result;
-        }
-        if (node instanceof ArrayNode array) {
-            ArrayNode result = Json.createArrayNode();
-            array.forEach(each -> result.add(stripped(each)));
-            return result;
-        }
-        return node;
+        return TemplateText.canonical(tree);
     }
 }

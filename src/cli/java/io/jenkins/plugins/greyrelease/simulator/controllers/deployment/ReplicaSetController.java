@@ -7,6 +7,7 @@ import io.jenkins.plugins.greyrelease.kube.Selector;
 import io.jenkins.plugins.greyrelease.simulator.controllers.Controller;
 import io.jenkins.plugins.greyrelease.simulator.controllers.ControllerCache;
 import io.jenkins.plugins.greyrelease.simulator.controllers.ControllerContext;
+import io.jenkins.plugins.greyrelease.simulator.controllers.Expectations;
 import io.jenkins.plugins.greyrelease.simulator.controllers.OwnerReferences;
 import java.time.Duration;
 import java.util.Objects;

@@ -2,7 +2,6 @@ package io.jenkins.plugins.greyrelease.simulator.controllers.deployment;
 
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
-import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
@@ -17,9 +16,11 @@ import io.jenkins.plugins.greyrelease.kube.Selector;
 import io.jenkins.plugins.greyrelease.simulator.controllers.ControllerCache;
 import io.jenkins.plugins.greyrelease.simulator.controllers.ControllerContext;
 import io.jenkins.plugins.greyrelease.simulator.controllers.ControllerRefs;
+import io.jenkins.plugins.greyrelease.simulator.controllers.Expectations;
 import io.jenkins.plugins.greyrelease.simulator.controllers.OwnerReferences;
 import io.jenkins.plugins.greyrelease.simulator.controllers.PodQueries;
 import io.jenkins.plugins.greyrelease.simulator.controllers.ShallowCopies;
+import io.jenkins.plugins.greyrelease.simulator.controllers.TemplatePods;
 import io.jenkins.plugins.greyrelease.simulator.controllers.WorkQueue;
 import java.time.Duration;
 import java.time.Instant;
@@ -88,7 +89,7 @@ final class ReplicaSetSync {
 
     /** Creates pods in batches of 1, 2, 4, …, so that an exhausted quota causes one failed request instead of 500. */
     private void create(int count) {
-        expectations.expectCreations(key, count);
+        expectations.expect(key, count, List.of());
         int done = 0;
         for (int batch = 1; done < count; batch *= 2) {
             int size = Math.min(batch, count - done);
@@ -114,25 +115,14 @@ final class ReplicaSetSync {
 
     private Pod pod() {
         PodTemplateSpec template = rs.getSpec().getTemplate();
-        ObjectMeta metadata = new ObjectMetaBuilder()
-                .withGenerateName(rs.getMetadata().getName() + "-")
-                .withNamespace(rs.getMetadata().getNamespace())
-                .withLabels(
-                        template.getMetadata() == null
-                                ? null
-                                : template.getMetadata().getLabels())
-                .withAnnotations(
-                        template.getMetadata() == null
-                                ? null
-                                : template.getMetadata().getAnnotations())
-                .withOwnerReferences(OwnerReferences.reference(Kind.REPLICA_SET, rs))
-                .build();
+        ObjectMeta metadata =
+                TemplatePods.metadata(Kind.REPLICA_SET, rs, template).build();
         return new Pod("v1", "Pod", metadata, template.getSpec(), null);
     }
 
     private void delete(List<Pod> pods) {
-        expectations.expectDeletions(
-                key, pods.stream().map(pod -> pod.getMetadata().getUid()).toList());
+        expectations.expect(
+                key, 0, pods.stream().map(pod -> pod.getMetadata().getUid()).toList());
         KubeException failed = null;
         for (Pod pod : pods) {
             try {

@@ -1,4 +1,4 @@
-package io.jenkins.plugins.greyrelease.simulator.controllers.deployment;
+package io.jenkins.plugins.greyrelease.simulator.controllers;
 
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import java.time.Duration;
@@ -12,7 +12,7 @@ import java.util.TreeSet;
  * {@code UIDTrackingControllerExpectations} in Kubernetes. The controller makes no further changes until the cache
  * reflects those requests, or until five minutes have passed.
  */
-final class Expectations {
+public final class Expectations {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private static final class Expected {
@@ -28,23 +28,19 @@ final class Expectations {
     private final Scheduler time;
     private final Map<String, Expected> expected = new TreeMap<>();
 
-    Expectations(Scheduler time) {
+    public Expectations(Scheduler time) {
         this.time = time;
     }
 
-    void expectCreations(String key, int creations) {
+    /** @param deletions the UIDs of the pods that will be deleted */
+    public void expect(String key, int creations, Iterable<String> deletions) {
         Expected entry = new Expected(time.elapsed());
         entry.creations = creations;
+        deletions.forEach(entry.deletions::add);
         expected.put(key, entry);
     }
 
-    void expectDeletions(String key, Iterable<String> pods) {
-        Expected entry = new Expected(time.elapsed());
-        pods.forEach(entry.deletions::add);
-        expected.put(key, entry);
-    }
-
-    void creationObserved(String key) {
+    public void creationObserved(String key) {
         Expected entry = expected.get(key);
         if (entry != null) {
             entry.creations--;
@@ -52,22 +48,22 @@ final class Expectations {
     }
 
     /** Counts each pod once, even if its deletion is observed repeatedly. */
-    void deletionObserved(String key, String pod) {
+    public void deletionObserved(String key, String pod) {
         Expected entry = expected.get(key);
         if (entry != null) {
             entry.deletions.remove(pod);
         }
     }
 
-    void forget(String key) {
+    public void forget(String key) {
         expected.remove(key);
     }
 
-    void clear() {
+    public void clear() {
         expected.clear();
     }
 
-    boolean satisfied(String key) {
+    public boolean satisfied(String key) {
         Expected entry = expected.get(key);
         return entry == null
                 || entry.creations <= 0 && entry.deletions.isEmpty()
