@@ -2,7 +2,9 @@ package io.jenkins.plugins.greyrelease.simulator;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
@@ -13,6 +15,7 @@ import io.jenkins.plugins.greyrelease.simulator.controllers.ControllerContext;
 import io.jenkins.plugins.greyrelease.simulator.controllers.DisruptionController;
 import io.jenkins.plugins.greyrelease.simulator.controllers.EndpointsController;
 import io.jenkins.plugins.greyrelease.simulator.controllers.JobController;
+import io.jenkins.plugins.greyrelease.simulator.controllers.daemonset.DaemonSetController;
 import io.jenkins.plugins.greyrelease.simulator.controllers.deployment.DeploymentController;
 import io.jenkins.plugins.greyrelease.simulator.controllers.deployment.ReplicaSetController;
 import io.jenkins.plugins.greyrelease.simulator.controllers.hpa.HpaController;
@@ -22,7 +25,9 @@ import io.jenkins.plugins.greyrelease.simulator.controllers.hpa.MetricsServer;
 import io.jenkins.plugins.greyrelease.simulator.controllers.node.ImageBehaviours;
 import io.jenkins.plugins.greyrelease.simulator.controllers.node.Kubelet;
 import io.jenkins.plugins.greyrelease.simulator.controllers.node.NodeLifecycle;
+import io.jenkins.plugins.greyrelease.simulator.controllers.node.PodCollector;
 import io.jenkins.plugins.greyrelease.simulator.controllers.node.PodScheduler;
+import io.jenkins.plugins.greyrelease.simulator.controllers.statefulset.StatefulSetController;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,8 +37,8 @@ import java.util.random.RandomGenerator;
 
 /**
  * The components of a simulated cluster other than its API server: the controller-manager (Deployments, ReplicaSets,
- * Jobs, endpoints, node lifecycle, disruption budgets, autoscalers), the scheduler and the kubelets. Everything is
- * event-driven. The only event in an idle cluster is the autoscaler's sync every 15 seconds.
+ * StatefulSets, DaemonSets, Jobs, endpoints, node lifecycle, disruption budgets, autoscalers), the scheduler and the
+ * kubelets. Everything is event-driven. The only event in an idle cluster is the autoscaler's sync every 15 seconds.
  *
  * <p>The controller-manager can be stopped, resumed and restarted like a process, while the scheduler and kubelets keep
  * running. A new instance picks up the objects that already exist on the server.
@@ -74,6 +79,12 @@ public final class ControllerManager {
         controllers.add(new HpaController(context, hpas, load));
         controllers.add(new KedaController(context, cache(api, Kind.SCALED_OBJECT), hpas, () -> SYNC_DELAY));
         controllers.add(new JobController(context, cache(api, Kind.JOB), () -> SYNC_DELAY));
+        ControllerCache<ControllerRevision> revisions = cache(api, Kind.CONTROLLER_REVISION);
+        ControllerCache<Node> nodes = cache(api, Kind.NODE);
+        controllers.add(new StatefulSetController(context, cache(api, Kind.STATEFUL_SET), revisions, () -> SYNC_DELAY));
+        controllers.add(
+                new DaemonSetController(context, cache(api, Kind.DAEMON_SET), revisions, nodes, () -> SYNC_DELAY));
+        controllers.add(new PodCollector(context, () -> SYNC_DELAY));
         new PodScheduler(api, time, new SplittableRandom(random.nextLong()));
         kubelet = new Kubelet(api, time, new SplittableRandom(random.nextLong()), images);
         controllers.add(new NodeLifecycle(context, kubelet, () -> SYNC_DELAY));
@@ -98,12 +109,15 @@ public final class ControllerManager {
     }
 
     /**
-     * Sets how long the Deployment and ReplicaSet controllers wait before they react to a change. The supplier is
-     * called for each change. The default is 1 ms.
+     * Sets how long the Deployment, ReplicaSet, StatefulSet and DaemonSet controllers wait before they react to a
+     * change. The supplier is called for each change. The default is 1 ms.
      */
     public void thinkTime(Supplier<Duration> delay) {
         controllers.stream()
-                .filter(each -> each instanceof DeploymentController || each instanceof ReplicaSetController)
+                .filter(each -> each instanceof DeploymentController
+                        || each instanceof ReplicaSetController
+                        || each instanceof StatefulSetController
+                        || each instanceof DaemonSetController)
                 .forEach(each -> each.queue().delay(delay));
     }
 

@@ -1,6 +1,6 @@
 package io.jenkins.plugins.greyrelease.simulator;
 
-import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.jenkins.plugins.greyrelease.kube.fleet.ClusterSpec;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
 import io.jenkins.plugins.greyrelease.manifest.Manifests;
@@ -10,14 +10,14 @@ import io.jenkins.plugins.greyrelease.simulator.apiserver.Seeding;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.SimulatedClusterPort;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.StoredChange;
 import io.jenkins.plugins.greyrelease.simulator.controllers.DisruptionEvictions;
-import io.jenkins.plugins.greyrelease.simulator.controllers.deployment.DeploymentStatusWriter;
 import io.jenkins.plugins.greyrelease.simulator.controllers.node.ImageBehaviours;
+import io.jenkins.plugins.greyrelease.simulator.controllers.node.NodeAdmin;
 import io.jenkins.plugins.greyrelease.simulator.controllers.node.SimulatedNodes;
 import io.jenkins.plugins.greyrelease.simulator.fault.FaultyCluster;
 import io.jenkins.plugins.greyrelease.simulator.service.PodLoads;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.random.RandomGenerator;
 
 /**
@@ -37,8 +37,8 @@ public final class SimulatedCluster {
     private final ControllerManager controllers;
     private final FaultyCluster port;
     private final PodLoads loads;
-    /** The Deployments whose rollout is incomplete, as {@code namespace/name}. Updated on every change. */
-    private final Set<String> unsettled = new HashSet<>();
+    /** The workloads whose rollout is incomplete, as {@code namespace/name} by UID. Updated on every change. */
+    private final Map<String, String> unsettled = new HashMap<>();
 
     /**
      * Starts the cluster. The nodes initially run no pods.
@@ -77,6 +77,15 @@ public final class SimulatedCluster {
         return controllers;
     }
 
+    /** Adds, changes and removes nodes. */
+    public NodeAdmin nodes() {
+        return new NodeAdmin(
+                server,
+                controllers.kubelet(),
+                spec.simulate().nodeCpu(),
+                spec.simulate().nodeMemory());
+    }
+
     /** How images behave in this cluster. */
     public ImageBehaviours images() {
         return images;
@@ -102,31 +111,28 @@ public final class SimulatedCluster {
     }
 
     /**
-     * Whether every Deployment has completed its rollout: the controller has observed the latest spec, and all pods are
-     * available.
+     * Whether every Deployment, StatefulSet and DaemonSet has completed its rollout: the controller has observed the
+     * latest spec, and all pods are available.
      */
     public boolean settled() {
         return unsettled.isEmpty();
     }
 
-    /** The Deployments whose rollout is incomplete, as {@code namespace/name}. */
+    /** The workloads whose rollout is incomplete, as {@code namespace/name}. */
     public List<String> unsettled() {
-        return unsettled.stream().sorted().toList();
+        return unsettled.values().stream().sorted().toList();
     }
 
     private void stored(StoredChange<?> change) {
-        if (change.object() instanceof Deployment deployment) {
-            String name = deployment.getMetadata().getNamespace() + "/"
-                    + deployment.getMetadata().getName();
-            if (change.after() == null || settled(deployment)) {
-                unsettled.remove(name);
+        HasMetadata object = change.object();
+        if (Rollouts.isWorkload(object)) {
+            String name = object.getMetadata().getNamespace() + "/"
+                    + object.getMetadata().getName();
+            if (change.after() == null || Rollouts.isComplete(object)) {
+                unsettled.remove(object.getMetadata().getUid());
             } else {
-                unsettled.add(name);
+                unsettled.put(object.getMetadata().getUid(), name);
             }
         }
-    }
-
-    private static boolean settled(Deployment deployment) {
-        return deployment.getStatus() != null && DeploymentStatusWriter.isComplete(deployment, deployment.getStatus());
     }
 }

@@ -63,10 +63,10 @@ public final class SimulatedFleet {
     }
 
     /**
-     * Advances time until every Deployment has all its pods.
+     * Advances time until every workload has all its pods.
      *
      * @param timeout the timeout in virtual time
-     * @return whether all Deployments settled in time
+     * @return whether all workloads settled in time
      */
     public boolean settle(VirtualTime time, Duration timeout) {
         return time.runUntil(

@@ -4,17 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
-import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.api.model.apps.DaemonSetBuilder;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetBuilder;
 import io.jenkins.plugins.greyrelease.Scenario;
 import io.jenkins.plugins.greyrelease.disruption.MaintenanceResult.Outcome;
 import io.jenkins.plugins.greyrelease.kube.DeleteOptions;
 import io.jenkins.plugins.greyrelease.kube.Kind;
+import io.jenkins.plugins.greyrelease.kube.Selector;
 import io.jenkins.plugins.greyrelease.release.Rig;
 import io.jenkins.plugins.greyrelease.simulator.controllers.node.ImageBehaviour;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -48,7 +49,7 @@ class DrainObstaclesTest {
     }
 
     private Pod ofDaemonSet() {
-        DaemonSet logs = drain.server.create(
+        drain.server.create(
                 "somebody",
                 Kind.DAEMON_SET,
                 new DaemonSetBuilder()
@@ -68,17 +69,10 @@ class DrainObstaclesTest {
                         .endTemplate()
                         .endSpec()
                         .build());
-        return create(pod("logs-x1")
-                .editMetadata()
-                .addNewOwnerReference()
-                .withApiVersion("apps/v1")
-                .withKind("DaemonSet")
-                .withName("logs")
-                .withUid(logs.getMetadata().getUid())
-                .withController(true)
-                .endOwnerReference()
-                .endMetadata()
-                .build());
+        rig.time.advance(Duration.ofSeconds(1));
+        return drain.server
+                .list(Kind.POD, Rig.NS, Selector.of(Map.of("app", "logs")))
+                .get(0);
     }
 
     private Pod mirror() {
@@ -146,7 +140,7 @@ class DrainObstaclesTest {
                 .contains("set 'emptyDir' to 'delete'")
                 .contains("PodDisruptionBudget")
                 .contains("allows no eviction of shop/cart, even when all pods are healthy")
-                .doesNotContain("logs-x1", "proxy-");
+                .doesNotContain("logs-", "proxy-");
         assertThat(Stream.of(all)).noneMatch(drain::isCordoned);
         assertThat(drain.worked).isEmpty();
         drain.assertCleanedUp();

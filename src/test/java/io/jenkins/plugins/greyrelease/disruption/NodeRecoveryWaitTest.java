@@ -3,9 +3,6 @@ package io.jenkins.plugins.greyrelease.disruption;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Node;
-import io.fabric8.kubernetes.api.model.PodBuilder;
-import io.fabric8.kubernetes.api.model.PodSpecBuilder;
-import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.api.model.apps.DaemonSetBuilder;
 import io.jenkins.plugins.greyrelease.disruption.MaintenanceResult.Outcome;
 import io.jenkins.plugins.greyrelease.kube.DeleteOptions;
@@ -157,27 +154,7 @@ class NodeRecoveryWaitTest {
     @Test
     void nodeStaysCordonedUntilItsDaemonSetPodIsReady() {
         rig.images.get("gd9").set("x/network:1", ImageBehaviour.NORMAL.startsIn(Duration.ofMinutes(3)));
-        DaemonSet network = daemonSet("network");
-        drain.server.create(
-                "daemon-set-controller",
-                Kind.POD,
-                new PodBuilder()
-                        .withNewMetadata()
-                        .withNamespace("kube-system")
-                        .withName("network-1")
-                        .addNewOwnerReference()
-                        .withApiVersion("apps/v1")
-                        .withKind("DaemonSet")
-                        .withName("network")
-                        .withUid(network.getMetadata().getUid())
-                        .withController(true)
-                        .endOwnerReference()
-                        .endMetadata()
-                        .withSpec(new PodSpecBuilder(
-                                        network.getSpec().getTemplate().getSpec())
-                                .withNodeName("gd9-node-1")
-                                .build())
-                        .build());
+        daemonSet("network");
         rig.time.advance(Duration.ofMinutes(5));
         List<Duration> worked = new ArrayList<>();
         drain.command = node -> {
@@ -189,8 +166,8 @@ class NodeRecoveryWaitTest {
         assertThat(uncordonedAt.get(0).minus(worked.get(0))).isGreaterThan(Duration.ofMinutes(4));
     }
 
-    private DaemonSet daemonSet(String name) {
-        return drain.server.create(
+    private void daemonSet(String name) {
+        drain.server.create(
                 "somebody",
                 Kind.DAEMON_SET,
                 new DaemonSetBuilder()

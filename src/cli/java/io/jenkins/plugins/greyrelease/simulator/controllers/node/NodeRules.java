@@ -9,9 +9,11 @@ import io.fabric8.kubernetes.api.model.Taint;
 import io.fabric8.kubernetes.api.model.Toleration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 
 /** The scheduling rules that do not depend on other pods: node selector, node affinity, taints and cordoning. */
-final class NodeRules {
+public final class NodeRules {
 
     private NodeRules() {}
 
@@ -21,19 +23,31 @@ final class NodeRules {
                 && !tolerates(pod, "node.kubernetes.io/unschedulable", "", "NoSchedule")) {
             return "node(s) were unschedulable";
         }
-        for (Taint each : node.getSpec().getTaints() == null
-                ? List.<Taint>of()
-                : node.getSpec().getTaints()) {
-            boolean blocksScheduling = !"PreferNoSchedule".equals(each.getEffect());
-            String value = each.getValue() == null ? "" : each.getValue();
-            if (blocksScheduling && !tolerates(pod, each.getKey(), value, each.getEffect())) {
-                return "node(s) had untolerated taint {" + each.getKey() + ": " + value + "}";
-            }
+        Taint taint = untolerated(pod, node, Set.of("NoSchedule", "NoExecute"));
+        if (taint != null) {
+            return "node(s) had untolerated taint {" + taint.getKey() + ": " + value(taint) + "}";
         }
         if (!selects(pod, node)) {
             return "node(s) didn't match Pod's node affinity/selector";
         }
         return null;
+    }
+
+    /** The first taint of the node that has one of the effects and that the pod does not tolerate, or null. */
+    public static Taint untolerated(Pod pod, Node node, Set<String> effects) {
+        List<Taint> taints = node.getSpec() == null ? null : node.getSpec().getTaints();
+        for (Taint each : taints == null ? List.<Taint>of() : taints) {
+            if (each.getEffect() != null
+                    && effects.contains(each.getEffect())
+                    && !tolerates(pod, each.getKey(), value(each), each.getEffect())) {
+                return each;
+            }
+        }
+        return null;
+    }
+
+    private static String value(Taint taint) {
+        return taint.getValue() == null ? "" : taint.getValue();
     }
 
     /** Whether the pod tolerates the given taint. */
@@ -60,7 +74,7 @@ final class NodeRules {
     }
 
     /** Whether the node matches the pod's node selector and required node affinity. */
-    static boolean selects(Pod pod, Node node) {
+    public static boolean selects(Pod pod, Node node) {
         Map<String, String> labels = node.getMetadata().getLabels() == null
                 ? Map.of()
                 : node.getMetadata().getLabels();
@@ -75,12 +89,15 @@ final class NodeRules {
             return true;
         }
         return affinity.getRequiredDuringSchedulingIgnoredDuringExecution().getNodeSelectorTerms().stream()
-                .anyMatch(term -> matches(term, labels));
+                .anyMatch(term -> matches(term, labels, node.getMetadata().getName()));
     }
 
-    private static boolean matches(NodeSelectorTerm term, Map<String, String> labels) {
-        List<NodeSelectorRequirement> wanted = term.getMatchExpressions();
-        return wanted != null && !wanted.isEmpty() && wanted.stream().allMatch(each -> meets(each, labels));
+    private static boolean matches(NodeSelectorTerm term, Map<String, String> labels, String name) {
+        List<NodeSelectorRequirement> expressions = Objects.requireNonNullElse(term.getMatchExpressions(), List.of());
+        List<NodeSelectorRequirement> fields = Objects.requireNonNullElse(term.getMatchFields(), List.of());
+        return !(expressions.isEmpty() && fields.isEmpty())
+                && expressions.stream().allMatch(each -> meets(each, labels))
+                && fields.stream().allMatch(each -> meets(each, Map.of(NodePin.FIELD, name)));
     }
 
     private static boolean meets(NodeSelectorRequirement wanted, Map<String, String> labels) {

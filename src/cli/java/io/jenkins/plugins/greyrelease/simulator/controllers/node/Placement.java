@@ -40,7 +40,11 @@ final class Placement {
         Map<String, Integer> reasons = new TreeMap<>();
         List<NodeState> best = new ArrayList<>();
         long highest = Long.MIN_VALUE;
+        String pinned = NodePin.of(pod);
         for (NodeState node : nodes) {
+            if (pinned != null && !pinned.equals(node.name())) {
+                continue;
+            }
             String reason = rejectionReason(pod, requests, node, neighbours);
             if (reason != null) {
                 reasons.merge(reason, 1, Integer::sum);
@@ -56,6 +60,11 @@ final class Placement {
             }
         }
         if (best.isEmpty()) {
+            int skipped = nodes.size()
+                    - reasons.values().stream().mapToInt(Integer::intValue).sum();
+            if (skipped > 0) {
+                reasons.put("node(s) didn't satisfy plugin(s) [NodeAffinity]", skipped);
+            }
             return new Result.Nowhere(message(nodes.size(), reasons));
         }
         return new Result.On(

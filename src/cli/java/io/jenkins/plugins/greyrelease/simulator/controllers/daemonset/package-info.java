@@ -1,0 +1,2 @@
+/** Simulates the DaemonSet controller. */
+package io.jenkins.plugins.greyrelease.simulator.controllers.daemonset;

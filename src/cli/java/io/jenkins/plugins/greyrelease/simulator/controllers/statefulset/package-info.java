@@ -1,0 +1,2 @@
+/** Simulates the StatefulSet controller. */
+package io.jenkins.plugins.greyrelease.simulator.controllers.statefulset;
