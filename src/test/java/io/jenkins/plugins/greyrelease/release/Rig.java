@@ -95,7 +95,7 @@ public final class Rig implements ReleaseHooks {
     }
 
     /** @param machines the nodes of every cluster */
-    Rig(long seed, ClusterSpec.Simulate machines, String... names) {
+    public Rig(long seed, ClusterSpec.Simulate machines, String... names) {
         random = new SplittableRandom(seed);
         ids = ids(random.split());
         invariants = new Invariants(time, "a Rig with seed " + seed);

@@ -208,7 +208,7 @@ class RealHelmTest {
     @WithBothHelms
     void changesThatWouldHarmTheOldPodsAreRejected(int helm) {
         install(helm, 1, "version=v1");
-        assertRejected("setsPaused=true", "sets spec.paused in the new chart");
+        assertRejected("setsPaused=true", "sets spec.paused in the deployed or the new chart");
         assertRejected("hasNumericPort=true", "name the container port");
         assertRejected("selectsVersion=true", "would stop selecting the running pods");
         assertRejected("autoscaled=true,replicas=0", "would fall from 2 pods to 1");
