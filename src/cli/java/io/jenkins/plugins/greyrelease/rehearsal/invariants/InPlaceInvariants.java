@@ -82,6 +82,8 @@ public final class InPlaceInvariants implements StoredChange.Observer {
         boolean byRelease = change.who().equals(ReleaseLabels.MANAGER);
         if (object instanceof Node node && (change.after() == null || !isReady(node))) {
             replacing.remove(node.getMetadata().getName());
+            undisturbed.removeIf(
+                    uid -> place(pods.get(uid)).equals(node.getMetadata().getName()));
         } else if (!namespace.equals(object.getMetadata().getNamespace())) {
             return;
         } else if (object instanceof Pod pod && owns(pod)) {

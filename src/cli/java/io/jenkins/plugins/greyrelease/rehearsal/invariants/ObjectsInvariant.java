@@ -8,6 +8,7 @@ import io.jenkins.plugins.greyrelease.simulator.apiserver.SimulatedApi;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.StoredChange;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Checks the writes to the objects of a user's manifests:
@@ -30,7 +31,10 @@ final class ObjectsInvariant {
         Consumer<String> report =
                 text -> violations.add("objects", api.cluster(), CapacityInvariant.describe(change) + text);
         boolean unlocks = change.before() != null && AppView.label(change.before(), ReleaseLabels.RELEASE) != null;
-        if (!unlocks && deployments.stream().noneMatch(each -> AppView.label(each, ReleaseLabels.OBJECTS) != null)) {
+        if (!unlocks
+                && Stream.of(Kind.DEPLOYMENT, Kind.STATEFUL_SET, Kind.DAEMON_SET)
+                        .flatMap(kind -> api.list(kind.untyped(), namespace, null).stream())
+                        .noneMatch(each -> AppView.label(each, ReleaseLabels.OBJECTS) != null)) {
             report.accept(" happens while no release has locked the app");
         }
         if (!unlocks && hasCanary(deployments, ManifestWrites.appliedBy(change.after()))) {

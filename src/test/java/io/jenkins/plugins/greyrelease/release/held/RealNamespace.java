@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.rbac.ClusterRoleBindingBuilder;
 import io.fabric8.kubernetes.api.model.rbac.RoleBindingBuilder;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -78,12 +79,28 @@ final class RealNamespace implements AutoCloseable {
         grant(Role.MANIFESTS);
     }
 
-    private void grant(Role role) {
+    private void apply(Role role) {
         try (InputStream file = Files.newInputStream(Path.of("examples/rbac", role.file()))) {
             admin.load(file).forceConflicts().serverSideApply();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    void grantEverywhere(Role role) {
+        apply(role);
+        admin.resource(new ClusterRoleBindingBuilder()
+                        .withNewMetadata()
+                        .withName(role.name() + "-test")
+                        .endMetadata()
+                        .withNewRoleRef("rbac.authorization.k8s.io", "ClusterRole", role.name())
+                        .addNewSubject("rbac.authorization.k8s.io", "User", "grey", null)
+                        .build())
+                .serverSideApply();
+    }
+
+    void grant(Role role) {
+        apply(role);
         admin.resource(new RoleBindingBuilder()
                         .withNewMetadata()
                         .withName(role.name())

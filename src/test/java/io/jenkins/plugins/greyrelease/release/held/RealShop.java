@@ -21,6 +21,7 @@ import io.jenkins.plugins.greyrelease.release.Specs;
 import io.jenkins.plugins.greyrelease.release.fleet.ReleaseEngine;
 import io.jenkins.plugins.greyrelease.runtime.LocalMachine;
 import io.jenkins.plugins.greyrelease.runtime.RandomIds;
+import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import io.jenkins.plugins.greyrelease.runtime.TestTimeout;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -126,7 +127,10 @@ final class RealShop implements AutoCloseable {
 
     Release start(Specs specs) {
         log.clear();
-        Fleet fleet = real.client("-grey").fleet();
+        return start(specs, real.client("-grey").fleet(), real.scheduler());
+    }
+
+    Release start(Specs specs, Fleet fleet, Scheduler scheduler) {
         ReleaseHooks hooks = new ReleaseHooks() {
             @Override
             public CompletableFuture<Verdict> check(BatchReport batch) {
@@ -149,7 +153,7 @@ final class RealShop implements AutoCloseable {
                 .clusters(clusters.stream().map(each -> each.cluster).toList())
                 .batches(Rig.pods(1), Rig.rest())
                 .build();
-        return new ReleaseEngine(() -> fleet, real.scheduler(), new RandomIds(), "real-shop")
+        return new ReleaseEngine(() -> fleet, scheduler, new RandomIds(), "real-shop")
                 .start(spec, hooks, Releases.IfBusy.REFUSE);
     }
 
