@@ -110,6 +110,10 @@ final class DaemonIndex {
         return states.get(node);
     }
 
+    boolean hasPodOn(String node) {
+        return !podsByNode.getOrDefault(node, Map.of()).isEmpty();
+    }
+
     boolean hasPodsOf(String hash) {
         return podsByHash.getOrDefault(hash, 0) > 0;
     }

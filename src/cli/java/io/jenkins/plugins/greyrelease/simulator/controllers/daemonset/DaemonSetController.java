@@ -130,8 +130,26 @@ public final class DaemonSetController extends Controller {
     private void nodeChanged(Node before, Node after) {
         indexes.forEach((key, index) -> {
             index.invalidate((after == null ? before : after).getMetadata().getName());
-            queue.add(key);
+            if (after != null && needsSync(key, index, after)) {
+                queue.add(key);
+            }
         });
+    }
+
+    /**
+     * Kubernetes does not sync when a node is deleted, or when a node with a pod gets a NoSchedule taint. The status
+     * then stays stale until the next event.
+     */
+    private boolean needsSync(String key, DaemonIndex index, Node node) {
+        if (!index.hasPodOn(node.getMetadata().getName())) {
+            return index.template().shouldRun(node);
+        }
+        return !index.template().mayStay(node)
+                || sets.get(key)
+                                .map(DaemonSet::getStatus)
+                                .map(DaemonSetStatus::getNumberMisscheduled)
+                                .orElse(0)
+                        > 0;
     }
 
     private void podChanged(Pod before, Pod after) {
