@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.CrossVersionObjectReference;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.SimulatedApi;
@@ -48,6 +49,18 @@ record HpaTarget(
                         found.getStatus() == null ? null : found.getStatus().getReplicas();
                 yield new HpaTarget(
                         Kind.REPLICA_SET,
+                        namespace,
+                        target.getName(),
+                        found.getSpec().getReplicas(),
+                        status == null ? 0 : status,
+                        found.getSpec().getSelector());
+            }
+            case "StatefulSet" -> {
+                StatefulSet found = api.get(Kind.STATEFUL_SET, namespace, target.getName());
+                Integer status =
+                        found.getStatus() == null ? null : found.getStatus().getReplicas();
+                yield new HpaTarget(
+                        Kind.STATEFUL_SET,
                         namespace,
                         target.getName(),
                         found.getSpec().getReplicas(),
