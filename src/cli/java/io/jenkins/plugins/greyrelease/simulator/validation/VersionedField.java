@@ -8,8 +8,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * A field of a pod template, Service, HorizontalPodAutoscaler or PodDisruptionBudget that only some of the supported
- * Kubernetes versions store. {@code RealVersionedFieldsTest} checks the list against real API servers.
+ * A field of a pod template, StatefulSet, Service, HorizontalPodAutoscaler or PodDisruptionBudget that only some of the
+ * supported Kubernetes versions store. {@code RealVersionedFieldsTest} checks the list against real API servers.
  *
  * @param name the model class and the field, such as {@code PodSpec.hostUsers}
  * @param added the first minor version whose API has the field
@@ -47,6 +47,7 @@ public record VersionedField(String name, int added, int enabled) {
             new VersionedField("ResourceRequirements.claims", 26, 34),
             new VersionedField("SecurityContext.appArmorProfile", 30, 30),
             new VersionedField("ServiceSpec.trafficDistribution", 30, 31),
+            new VersionedField("StatefulSetSpec.ordinals", 26, 27),
             new VersionedField("TopologySpreadConstraint.matchLabelKeys", 25, 27),
             new VersionedField("TopologySpreadConstraint.minDomains", 24, 27),
             new VersionedField("TopologySpreadConstraint.nodeAffinityPolicy", 25, 26),

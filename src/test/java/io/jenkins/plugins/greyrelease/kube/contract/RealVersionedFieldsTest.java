@@ -49,6 +49,7 @@ class RealVersionedFieldsTest {
                 case "pod" -> new Base(Kind.DEPLOYMENT, DEPLOYMENT, "/template/spec");
                 case "container" -> new Base(Kind.DEPLOYMENT, DEPLOYMENT, "/template/spec/containers/0");
                 case "spread" -> new Base(Kind.DEPLOYMENT, DEPLOYMENT, "/template/spec/topologySpreadConstraints/0");
+                case "statefulset" -> new Base(Kind.STATEFUL_SET, DEPLOYMENT, "");
                 case "hpa" -> new Base(Kind.HPA, HPA, "");
                 case "pdb" -> new Base(Kind.PDB, "{\"maxUnavailable\": 1}", "");
                 case "service" -> new Base(Kind.SERVICE, "{\"ports\": [{\"port\": 80}]}", "");
