@@ -136,6 +136,8 @@ func (c cluster) controllerManager() []string {
 		"--leader-elect=false", // a restarted instance should not wait for the previous Lease
 		// Do not evict pods just because the machine is busy
 		"--node-monitor-grace-period=5m",
+		// A claim that was created before its volume is bound only by the periodic sync, which defaults to 15 s
+		"--pvclaimbinder-sync-period=1s",
 	}
 }
 

@@ -62,6 +62,9 @@ func runNodes(args []string) error {
 		name := nodeName(i)
 		go wait.UntilWithContext(ctx, func(ctx context.Context) { renew(ctx, client, name) }, leaseRenewal)
 	}
+	if err := provisionVolumes(ctx, client); err != nil {
+		return err
+	}
 	return runPods(ctx, client, listener, real)
 }
 
