@@ -12,4 +12,6 @@ abstract class ClusterContract
                 BudgetContract,
                 WatchContract,
                 HpaPolicyContract,
-                JobContract {}
+                JobContract,
+                StatefulSetContract,
+                DaemonSetContract {}
