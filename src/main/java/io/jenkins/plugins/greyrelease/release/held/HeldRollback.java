@@ -39,6 +39,7 @@ record HeldRollback(HeldCluster cluster) {
                 .findFirst()
                 .map(this::relock)
                 .or(() -> cluster.first(this::stopRollout))
+                .or(() -> cluster.first(HeldRollback::holdAllPods))
                 .or(this::pods)
                 .or(command::awaitEnd)
                 .or(this::undo)
@@ -117,6 +118,14 @@ record HeldRollback(HeldCluster cluster) {
                         "rolling back without batches: " + reason));
     }
 
+    /** The undo command can restore the template before the release has moved any pod. */
+    private static Optional<RolloutAction> holdAllPods(HeldMember member) {
+        return Optional.of(member.workload())
+                .filter(member.hold()::isPartial)
+                .map(workload ->
+                        member.write(member.hold().set(workload, true), "holding all pods of " + member.named()));
+    }
+
     private RolloutAction back(HeldMember member) {
         return member.next(new RolloutGoal.Back(phase() == ReleasePhase.BACK_ALL));
     }
@@ -152,10 +161,7 @@ record HeldRollback(HeldCluster cluster) {
 
     /** Whether old pods are missing. The new objects might be the cause. */
     private boolean isStalled() {
-        return cluster.locked()
-                .map(HeldMember::view)
-                .anyMatch(view -> view.oldPods().available() < view.requested().stable()
-                        && (!view.hasLiveCanary() || view.idle().compareTo(CommandDecision.MAX_DELAY) >= 0));
+        return cluster.locked().anyMatch(each -> each.hold().lacksOldPods(each.view(), CommandDecision.MAX_DELAY));
     }
 
     private boolean needsUndo() {
@@ -225,7 +231,8 @@ record HeldRollback(HeldCluster cluster) {
         return new RolloutAction.Stop(
                 "held",
                 member.named()
-                        + " runs the old version, but stays paused because it has another pod template. The rollback ends when you "
+                        + (member.hold().mustStartOldPods(member.view()) ? "" : " runs the old version, but")
+                        + " stays paused because it has another pod template. The rollback ends when you "
                         + (cluster.delegation().followsGit()
                                 ? "restore the old version in Git"
                                 : "run " + cluster.describe(true))
@@ -233,8 +240,8 @@ record HeldRollback(HeldCluster cluster) {
                                 .helmPlan()
                                 .map(HelmPlan::foreignRollbackAdvice)
                                 .orElse("")
-                        + ". If the template is one that you want to roll out without batches, run 'kubectl rollout resume "
-                        + member.named() + " --namespace " + cluster.settings().namespace() + "' instead");
+                        + ". If the template is one that you want to roll out without batches, "
+                        + member.hold().describeLift(member.workload()) + " instead");
     }
 
     /** The old template proves nothing if the new one never arrived. The controller might still apply that commit. */

@@ -3,6 +3,7 @@ package io.jenkins.plugins.greyrelease.release.workload;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.jenkins.plugins.greyrelease.release.snapshot.RolloutView;
+import java.time.Duration;
 import java.util.Optional;
 
 /** Stops a workload from replacing its pods while another tool changes its pod template. */
@@ -21,6 +22,17 @@ public interface WorkloadHold {
 
     /** Whether a rollback has to start pods of the old version, because some were already replaced. */
     boolean mustStartOldPods(RolloutView view);
+
+    /** Whether the hold leaves some pods to the controller, which would replace them when the template changes. */
+    default boolean isPartial(HasMetadata workload) {
+        return false;
+    }
+
+    /** Whether old pods are missing in a rollback, and either will not come or have not come for this long. */
+    boolean lacksOldPods(RolloutView view, Duration patience);
+
+    /** Tells a user how to lift the hold, as an imperative. */
+    String describeLift(HasMetadata workload);
 
     /** Describes how the hold has stopped protecting the old pods, if it has. The text follows the workload's name. */
     Optional<String> breach(RolloutView view);

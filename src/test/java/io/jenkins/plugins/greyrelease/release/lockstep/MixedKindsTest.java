@@ -23,6 +23,7 @@ import io.jenkins.plugins.greyrelease.release.WorkloadPolicy;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.release.workload.inplace.InPlaceRig;
+import io.jenkins.plugins.greyrelease.simulator.controllers.node.ImageBehaviour;
 import io.jenkins.plugins.greyrelease.simulator.fault.ControllerProcess;
 import io.jenkins.plugins.greyrelease.simulator.fault.ControllerProcess.CrashPoint;
 import java.time.Duration;
@@ -60,7 +61,10 @@ class MixedKindsTest {
         held = new HeldRig(seed, DeployTool.Type.HELM, clusters);
         rig = held.rig;
         held.shop.put(InPlaceRig.yaml(
-                WorkloadKind.STATEFUL_SET, "db", "v1", "replicas: 3, updateStrategy: {type: RollingUpdate},"));
+                WorkloadKind.STATEFUL_SET,
+                "db",
+                "v1",
+                "replicas: 3, podManagementPolicy: Parallel, updateStrategy: {type: RollingUpdate},"));
         held.shop.put(InPlaceRig.yaml(WorkloadKind.DAEMON_SET, "agent", "v1", daemonSet));
         if (helm) {
             held.install();
@@ -139,6 +143,24 @@ class MixedKindsTest {
 
         assertThat(run(specs("db"), ROLLED_BACK).clusters().get(0).reason()).contains("helm rollback cart 1");
 
+        assertRuns(A, "v1");
+    }
+
+    @Test
+    void anEarlyUndoDoesNotReplaceAHealthyPodBesideABrokenOne() {
+        install(1, true, "", A);
+        held.acceptsSharedConfig = true;
+        held.shop.put(ManifestsRig.configMap("settings-1", "level: debug"));
+        held.atCheck(A, 1, true, () -> rig.images.get(A).set("db:v2", ImageBehaviour.NORMAL.neverReady()));
+
+        run(specs("db"), ROLLED_BACK);
+
+        assertThat(rig.tail())
+                .containsSubsequence(
+                        "holding all pods of statefulset/db",
+                        "running 'helm rollback",
+                        "deleting pod db-1",
+                        "deleting pod db-2");
         assertRuns(A, "v1");
     }
 

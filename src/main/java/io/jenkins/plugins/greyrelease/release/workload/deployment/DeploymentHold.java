@@ -12,6 +12,7 @@ import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.release.workload.WorkloadHold;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;
@@ -48,6 +49,18 @@ final class DeploymentHold implements WorkloadHold {
     @Override
     public boolean mustStartOldPods(RolloutView view) {
         return Workloads.replicas(view.stable()) < view.desired();
+    }
+
+    @Override
+    public boolean lacksOldPods(RolloutView view, Duration patience) {
+        return view.oldPods().available() < view.requested().stable()
+                && (!view.hasLiveCanary() || view.idle().compareTo(patience) >= 0);
+    }
+
+    @Override
+    public String describeLift(HasMetadata workload) {
+        return "run 'kubectl rollout resume " + Workloads.named(workload) + " --namespace "
+                + workload.getMetadata().getNamespace() + "'";
     }
 
     @Override

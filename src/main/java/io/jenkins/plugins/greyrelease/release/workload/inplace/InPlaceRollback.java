@@ -104,6 +104,7 @@ record InPlaceRollback(InPlaceRollout rollout) {
                                         + Workloads.named(view.stable()) + " --namespace "
                                         + view.settings().namespace() + " --to-revision " + each.number() + "'. ")
                                 .orElse("")
-                        + "To roll out that template without batches, restore the update strategy instead");
+                        + "To roll out that template without batches, "
+                        + rollout.hold().describeLift(view.stable()) + " instead");
     }
 }

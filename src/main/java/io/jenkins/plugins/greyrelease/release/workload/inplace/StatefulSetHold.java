@@ -114,6 +114,11 @@ final class StatefulSetHold extends UpdateStrategyHold {
     }
 
     @Override
+    public boolean isPartial(HasMetadata workload) {
+        return !isOnDelete(workload) && isSet(workload) && partition(workload) != ALL_OLD;
+    }
+
+    @Override
     Optional<String> restriction(HasMetadata workload) {
         if (isOnDelete(workload)) {
             return Optional.of("the update strategy OnDelete");

@@ -6,7 +6,9 @@ import io.fabric8.kubernetes.api.model.IntOrString;
 import io.jenkins.plugins.greyrelease.manifest.ObjectShape;
 import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
 import io.jenkins.plugins.greyrelease.release.snapshot.RolloutView;
+import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.release.workload.WorkloadHold;
+import java.time.Duration;
 import java.util.Optional;
 
 /** Holds a StatefulSet or DaemonSet by changing its update strategy. */
@@ -51,6 +53,16 @@ abstract class UpdateStrategyHold implements WorkloadHold {
     @Override
     public boolean mustStartOldPods(RolloutView view) {
         return ((InPlaceView) view).hasLeftOrigin();
+    }
+
+    @Override
+    public boolean lacksOldPods(RolloutView view, Duration patience) {
+        return view.oldPods().available() < view.desired() && view.idle().compareTo(patience) >= 0;
+    }
+
+    @Override
+    public String describeLift(HasMetadata workload) {
+        return "give " + Workloads.named(workload) + " the strategy RollingUpdate for all pods";
     }
 
     @Override
