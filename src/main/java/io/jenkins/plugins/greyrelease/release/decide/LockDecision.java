@@ -164,7 +164,7 @@ public final class LockDecision {
                 .label(ReleaseLabels.WROTE, view.requested().stable());
     }
 
-    /** Returns the action for a workload that has finished but must keep its lock; see {@link RolloutGoal#keepsLock}. */
+    /** Returns the action for a finished workload that keeps its lock. See {@link RolloutGoal#keepsLock}. */
     public static Optional<RolloutAction> keep(RolloutView view) {
         // Check the labels instead of the cluster's target state. If a rollback is requested while the stable
         // Deployment is adopting the canary's pods, the cluster completes the update to the new version and then rolls

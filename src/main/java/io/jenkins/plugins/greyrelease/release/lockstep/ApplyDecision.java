@@ -13,6 +13,7 @@ import io.jenkins.plugins.greyrelease.release.objects.Journal;
 import io.jenkins.plugins.greyrelease.release.objects.ObjectChange;
 import io.jenkins.plugins.greyrelease.release.preflight.ManifestRules;
 import io.jenkins.plugins.greyrelease.release.snapshot.RolloutView;
+import io.jenkins.plugins.greyrelease.release.state.ObjectsStage;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.runtime.Durations;

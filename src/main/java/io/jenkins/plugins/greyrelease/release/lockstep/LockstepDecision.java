@@ -11,6 +11,7 @@ import io.jenkins.plugins.greyrelease.release.objects.AppliedBy;
 import io.jenkins.plugins.greyrelease.release.objects.Journal;
 import io.jenkins.plugins.greyrelease.release.snapshot.AppSnapshot;
 import io.jenkins.plugins.greyrelease.release.snapshot.RolloutView;
+import io.jenkins.plugins.greyrelease.release.state.ObjectsStage;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.ReleasePhase;
 import io.jenkins.plugins.greyrelease.release.state.RolloutSettings;

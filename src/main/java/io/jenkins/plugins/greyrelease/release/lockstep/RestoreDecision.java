@@ -11,6 +11,7 @@ import io.jenkins.plugins.greyrelease.release.objects.AppliedBy;
 import io.jenkins.plugins.greyrelease.release.objects.ObjectChange;
 import io.jenkins.plugins.greyrelease.release.preflight.ManifestRules;
 import io.jenkins.plugins.greyrelease.release.snapshot.RolloutView;
+import io.jenkins.plugins.greyrelease.release.state.ObjectsStage;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import java.time.Duration;

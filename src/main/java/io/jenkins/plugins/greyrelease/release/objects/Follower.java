@@ -27,6 +27,11 @@ public record Follower(
     /** The limits that preflight resolved for this workload. See {@link RolloutSettings}. */
     public record Limits(int desired, boolean surge, SurgeLimits surgeLimits, long minReadySeconds, int maxReplicas) {}
 
+    public Follower {
+        // A journal that names another kind counts as corrupted.
+        kindOf(fields);
+    }
+
     public String name() {
         return fields.name();
     }
@@ -37,10 +42,14 @@ public record Follower(
     }
 
     public WorkloadKind kind() {
+        return kindOf(fields);
+    }
+
+    private static WorkloadKind kindOf(ObjectChange fields) {
         return Stream.of(WorkloadKind.values())
                 .filter(each -> each.title().equals(fields.kind().kind()))
                 .findFirst()
-                .orElseThrow();
+                .orElseThrow(() -> new IllegalArgumentException(fields.named() + " is not a workload"));
     }
 
     public Follower with(PodTemplateSpec template) {

@@ -106,19 +106,15 @@ record ChartComparison(
         return planned.stream()
                 .filter(each -> isHeld(each)
                         && !each.change().named().equals(spec.kind().named(spec.app())))
-                .filter(each -> conflict(each, true).isEmpty())
+                .filter(each -> conflict(each).isEmpty())
                 .map(each -> new HeldPreflight.Other(
                         each.live().orElseThrow(), WorkloadFields.template(each.predicted()), replacesPods(each)))
                 .toList();
     }
 
-    /**
-     * Returns why Helm would lift the hold of a workload. Helm 3 then replaces all pods, and Helm 4 reports a conflict.
-     *
-     * @param isChanged whether the workload's pods are replaced
-     */
-    Optional<String> conflict(ObjectPlanner.Planned workload, boolean isChanged) {
-        return workload.live().filter(live -> isChanged).flatMap(live -> strategies
+    /** Returns why Helm would lift the hold of a workload. Helm 3 then replaces all pods, and Helm 4 fails. */
+    Optional<String> conflict(ObjectPlanner.Planned workload) {
+        return workload.live().flatMap(live -> strategies
                 .of(live)
                 .hold()
                 .conflict(changes.previous(live), changes.declared(live))
@@ -145,8 +141,8 @@ record ChartComparison(
         return Stream.of(
                         recreated,
                         planned.stream()
-                                .filter(ChartComparison::isHeld)
-                                .flatMap(each -> conflict(each, replacesPods(each)).stream()),
+                                .filter(each -> isHeld(each) && replacesPods(each))
+                                .flatMap(each -> conflict(each).stream()),
                         others().stream()
                                 .flatMap(each -> rules
                                         .harm(each, acceptsSharedConfig)

@@ -119,11 +119,7 @@ record HelmPreflight(HeldPreflight held) {
         boolean createsNamespace = installs && own.lacksNamespace();
         List<String> problems =
                 new ArrayList<>(createsNamespace ? compared.changes().problems() : compared.problems());
-        problems.addAll(installs ? List.of() : compared.harms(change.acceptsSharedConfig()));
-        problems.addAll(installs ? List.of() : ManifestRules.newDaemonSets(compared.planned()));
-        compared.conflict(own, !installs)
-                .filter(each -> !problems.contains(each))
-                .ifPresent(problems::add);
+        problems.addAll(installs ? List.of() : updateProblems(compared, own, change.acceptsSharedConfig()));
         change.images().stream()
                 .filter(image -> !PodImages.includes(predicted, image))
                 .forEach(
@@ -159,6 +155,18 @@ record HelmPreflight(HeldPreflight held) {
                                 : predicted,
                         compared,
                         delegation);
+    }
+
+    /** The app's own pods are replaced even if the chart does not change them. */
+    private static List<String> updateProblems(
+            ChartComparison compared, ObjectPlanner.Planned own, boolean acceptsSharedConfig) {
+        return Stream.of(
+                        compared.harms(acceptsSharedConfig).stream(),
+                        ManifestRules.newDaemonSets(compared.planned()).stream(),
+                        compared.conflict(own).stream())
+                .flatMap(each -> each)
+                .distinct()
+                .toList();
     }
 
     /**

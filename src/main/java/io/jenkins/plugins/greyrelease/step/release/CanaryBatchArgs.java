@@ -216,7 +216,7 @@ public record CanaryBatchArgs(
                     "Starts all pods of the new version alongside the old pods, and then runs the step's block to check the new version. Until the check passes, only test requests reach the new"
                             + " version. All traffic then switches to the new version at once.")
             .parameters(
-                    AppName.PARAMETER,
+                    AppName.PARAMETER.help("Name of the Deployment."),
                     IMAGE,
                     MANIFEST,
                     ConfigArgument.PARAMETER,
@@ -293,6 +293,7 @@ public record CanaryBatchArgs(
         AppName name = AppName.of(reader.get(AppName.PARAMETER));
         String app = name.name();
         ManifestsArgument.Options options = ManifestsArgument.Options.read(reader);
+        FailurePolicy failures = failures(reader, name.kind());
         CanaryBatchArgs args = new CanaryBatchArgs(
                 app,
                 reader.find(IMAGE),
@@ -307,10 +308,10 @@ public record CanaryBatchArgs(
                 batches,
                 limits(reader),
                 timing,
-                failures(reader, name.kind()),
+                failures,
                 reader.get(FAIL_ON_UNSTABLE),
                 traffic.forAppIn(namespace),
-                WorkloadArgument.read(reader, name.kind()),
+                WorkloadArgument.read(reader, name.kind(), failures),
                 !ToolArgument.commits(reader) && reader.get(GITOPS) == Gitops.HANDLED,
                 reader.get(SUPERSEDE),
                 reader.get(WITHOUT));

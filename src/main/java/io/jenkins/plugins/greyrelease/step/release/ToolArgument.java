@@ -65,7 +65,8 @@ public record ToolArgument(DeployTool tool, boolean acceptsSharedConfig, boolean
     }
 
     /**
-     * Converts the text of a form to the maps that a Jenkinsfile should have. In a map, a build parameter that a user inserts later cannot add keys.
+     * Converts the text of a form to the maps that a Jenkinsfile should have. In a map, a build parameter that a
+     * user inserts later cannot add keys.
      */
     public static Map<String, Object> forPipeline(Map<String, Object> form) {
         Map<String, Object> arguments = new LinkedHashMap<>(form);

@@ -1,6 +1,7 @@
 package io.jenkins.plugins.greyrelease.step.release;
 
 import io.jenkins.plugins.greyrelease.manifest.WorkloadKind;
+import io.jenkins.plugins.greyrelease.release.FailurePolicy;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec.OnFailure;
 import io.jenkins.plugins.greyrelease.release.WorkloadPolicy;
 import io.jenkins.plugins.greyrelease.step.AppName;
@@ -30,7 +31,7 @@ final class WorkloadArgument {
     private WorkloadArgument() {}
 
     /** Parses the arguments, and records the other arguments that do not apply to the app's kind. */
-    static WorkloadPolicy read(ArgumentReader reader, WorkloadKind kind) {
+    static WorkloadPolicy read(ArgumentReader reader, WorkloadKind kind, FailurePolicy failures) {
         boolean hasOthers = ManifestsArgument.isGiven(reader) || reader.has(ToolArgument.HELM);
         Stream.of(FIRST_NODES, TOPOLOGY_KEY)
                 .filter(each -> reader.has(each) && kind != WorkloadKind.DAEMON_SET && !hasOthers)
@@ -39,9 +40,8 @@ final class WorkloadArgument {
         if (kind.updatesInPlace()) {
             rejectCanaryArguments(reader, kind, hasOthers);
         }
-        boolean hasReaction = reader.has(CanaryBatchArgs.ON_FAILURE)
-                        && reader.get(CanaryBatchArgs.ON_FAILURE) != OnFailure.PAUSE
-                || reader.has(CanaryBatchArgs.ON_ABORT) && reader.get(CanaryBatchArgs.ON_ABORT) != OnFailure.PAUSE;
+        boolean hasReaction = reader.has(CanaryBatchArgs.ON_FAILURE) && failures.onFailure() != OnFailure.PAUSE
+                || reader.has(CanaryBatchArgs.ON_ABORT) && failures.onAbort() != OnFailure.PAUSE;
         return new WorkloadPolicy(
                 kind,
                 reader.get(FIRST_NODES),
@@ -71,12 +71,16 @@ final class WorkloadArgument {
                     ManifestsArgument.MANIFESTS,
                     ToolArgument.HELM);
         }
-        String unavailable = reader.find(CanaryBatchArgs.MAX_UNAVAILABLE).orElse("1");
-        if (!hasOthers && kind == WorkloadKind.STATEFUL_SET && !unavailable.equals("1")) {
+        String unavailable =
+                String.valueOf(reader.value(CanaryBatchArgs.MAX_UNAVAILABLE)).strip();
+        if (hasOthers || !reader.has(CanaryBatchArgs.MAX_UNAVAILABLE)) {
+            return;
+        }
+        if (kind == WorkloadKind.STATEFUL_SET && !unavailable.equals("1")) {
             reader.misplaced(
                     CanaryBatchArgs.MAX_UNAVAILABLE,
                     "must be 1 for a StatefulSet, whose pods are replaced one at a time");
-        } else if (!hasOthers && unavailable.matches("0+%?")) {
+        } else if (unavailable.matches("0+%?")) {
             reader.misplaced(
                     CanaryBatchArgs.MAX_UNAVAILABLE,
                     "must be greater than 0 for a DaemonSet, whose pods are replaced in place");

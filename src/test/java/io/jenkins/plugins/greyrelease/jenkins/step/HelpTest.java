@@ -37,7 +37,8 @@ class HelpTest {
         assertThat(directory.resolve("help-progressDeadline.html"))
                 .hasContent("<div>Maximum time to wait for new pods to become ready. Default: 10m.</div>");
         assertThat(directory.resolve("help-app.html"))
-                .hasContent("<div>Name of the Deployment. Required, unless the job defines a default.</div>");
+                .hasContent(
+                        "<div>Name of the Deployment. For other kinds, write statefulset/NAME or daemonset/NAME. Required, unless the job defines a default.</div>");
     }
 
     private static Path directory(Class<?> step) {

@@ -3,7 +3,6 @@ package io.jenkins.plugins.greyrelease.release.lockstep;
 import static io.jenkins.plugins.greyrelease.release.lockstep.ManifestsRig.A;
 import static io.jenkins.plugins.greyrelease.release.lockstep.ManifestsRig.B;
 import static io.jenkins.plugins.greyrelease.release.lockstep.ManifestsRig.autoscaler;
-import static io.jenkins.plugins.greyrelease.release.lockstep.ManifestsRig.deployment;
 import static io.jenkins.plugins.greyrelease.release.lockstep.ManifestsRig.secret;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -71,7 +70,7 @@ class HelmReleaseTest {
     @Test
     void chartThatSetsPausedIsRejected() {
         held.install().toVersion2().replace(CART, "replicas:", "paused: false, replicas:");
-        assertRejected("sets spec.paused in the new chart");
+        assertRejected("sets spec.paused in the deployed or the new chart");
     }
 
     @Test
@@ -80,7 +79,7 @@ class HelmReleaseTest {
                 .install()
                 .toVersion2()
                 .replace(CART, "paused: false,", "");
-        assertRejected("sets spec.paused in the deployed chart");
+        assertRejected("sets spec.paused in the deployed or the new chart");
     }
 
     @Test
@@ -114,13 +113,6 @@ class HelmReleaseTest {
                 .toVersion2();
         assertRejected("secret/db changes 'password', which the running pods of deployment/cart read");
         assertRejected("give it fixed values");
-    }
-
-    @Test
-    void changedStatefulSetIsRejected() {
-        shop.put(deployment("db", 1, "v1", "neighbour").replace("Deployment", "StatefulSet"));
-        held.install().toVersion2();
-        assertRejected("statefulset/db would change");
     }
 
     @Test

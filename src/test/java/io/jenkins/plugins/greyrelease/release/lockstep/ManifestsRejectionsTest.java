@@ -11,8 +11,10 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.manifest.ObjectContent;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadKind;
 import io.jenkins.plugins.greyrelease.release.ReleaseResult;
 import io.jenkins.plugins.greyrelease.release.ReleaseResult.Outcome;
+import io.jenkins.plugins.greyrelease.release.workload.inplace.InPlaceRig;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,8 +61,8 @@ class ManifestsRejectionsTest {
                         "{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: admin}}",
                         "is cluster-scoped"),
                 arguments(
-                        deployment("db", 1, "v1", "settings-1").replace("Deployment", "StatefulSet"),
-                        "statefulset/db does not exist, and only Deployments can be released"),
+                        InPlaceRig.yaml(WorkloadKind.DAEMON_SET, "agent", "v1", ""),
+                        "daemonset/agent does not exist, and would start on all nodes at once"),
                 arguments(
                         deployment("worker", 2, "v2", "settings-1").replace("replicas: 2", "paused: true"),
                         "sets spec.paused"),

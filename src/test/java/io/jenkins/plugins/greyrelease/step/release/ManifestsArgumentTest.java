@@ -1,5 +1,7 @@
 package io.jenkins.plugins.greyrelease.step.release;
 
+import java.util.Set;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -121,7 +123,7 @@ class ManifestsArgumentTest {
         a:1 b:1 | image=cart:2 | has the containers c0, c1. Set 'container'
         cart:1 cart:nginx | image=cart:2 | uses different images from cart: cart:1, cart:nginx
         cart:1 | image=cart:2 container=web | no such container
-        cart:1 | app=shop | contains no Deployment named 'shop'. Set 'app' to one of its Deployments: cart, worker
+        cart:1 | app=shop | contains no Deployment named 'shop'. Set 'app' to one of its workloads: cart, worker
         """)
     void unusableManifestsAreRejected(String app, String words, String problem) {
         assertThatThrownBy(() -> change(words, set(app, "redis:7")))

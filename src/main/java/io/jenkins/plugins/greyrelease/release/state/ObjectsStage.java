@@ -1,8 +1,6 @@
-package io.jenkins.plugins.greyrelease.release.lockstep;
+package io.jenkins.plugins.greyrelease.release.state;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
-import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import java.util.Locale;
 import java.util.stream.Stream;
 
