@@ -6,6 +6,7 @@ import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.Selector;
 import io.jenkins.plugins.greyrelease.picture.PodSample;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
+import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.ApiServer;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.StoredChange;
@@ -194,7 +195,8 @@ public final class AppWatch {
         latest = deployment;
         Map<String, String> labels =
                 Objects.requireNonNullElse(deployment.getMetadata().getLabels(), Map.of());
-        boolean whole = "surge".equals(labels.get(ReleaseLabels.CAPACITY)) && !labels.containsKey(ReleaseLabels.STEP);
+        boolean whole = Workloads.isLockedForRecreate(deployment)
+                || "surge".equals(labels.get(ReleaseLabels.CAPACITY)) && !labels.containsKey(ReleaseLabels.STEP);
         String label = labels.get(ReleaseLabels.DESIRED);
         int now = whole || label == null || !NUMBER.matcher(label).matches()
                 ? Objects.requireNonNullElse(deployment.getSpec().getReplicas(), 1)

@@ -115,6 +115,11 @@ public interface Release {
         return List.of();
     }
 
+    /** States the downtime of each Deployment that cannot run two versions. Thread-safe. */
+    default List<String> downtime() {
+        return List.of();
+    }
+
     /**
      * Returns the old and new image of each container, such as {@code cart:1 → cart:2 in container cart}. Empty until
      * the preflight checks have passed. Thread-safe.

@@ -452,7 +452,17 @@ public record ReleaseSpec(
          * The canary pods run in addition to the stable pods, which are removed at the end of the release. The
          * autoscaler stays active until then.
          */
-        SURGE
+        SURGE,
+        /**
+         * Like {@link #AUTO}, but a Deployment that cannot run two versions is accepted. All its pods are stopped
+         * before its new pods start.
+         */
+        RECREATE;
+
+        /** Whether the release chooses between {@link #SURGE} and {@link #REPLACE}. */
+        public boolean isAutomatic() {
+            return this == AUTO || this == RECREATE;
+        }
     }
 
     /** The reaction to a failure. */

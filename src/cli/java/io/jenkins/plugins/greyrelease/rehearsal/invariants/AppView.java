@@ -245,7 +245,13 @@ final class AppView {
      * the desired pod count by scaling the stable Deployment.
      */
     static boolean isExtra(Deployment stable) {
-        return "surge".equals(label(stable, ReleaseLabels.CAPACITY)) && label(stable, ReleaseLabels.STEP) == null;
+        return isRecreated(stable)
+                || "surge".equals(label(stable, ReleaseLabels.CAPACITY)) && label(stable, ReleaseLabels.STEP) == null;
+    }
+
+    /** Whether a release has locked the Deployment in order to recreate its pods. */
+    static boolean isRecreated(Deployment stable) {
+        return ReleaseLabels.CAPACITY_RECREATE.equals(label(stable, ReleaseLabels.CAPACITY));
     }
 
     private static boolean isBeingDeleted(StoredChange<?> change) {

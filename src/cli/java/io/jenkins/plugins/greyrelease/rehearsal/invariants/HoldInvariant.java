@@ -14,7 +14,8 @@ import java.util.Set;
  *
  * <ul>
  *   <li>The tool gives a running Deployment a pod template without pods only while the Deployment is paused.
- *   <li>The release unpauses a held Deployment only if its pod template is the old one or that of its running pods.
+ *   <li>The release unpauses a held Deployment only if its pod template is the old one or that of its running pods, or
+ *       in order to recreate its pods.
  *   <li>The release never scales a held Deployment to zero.
  * </ul>
  */
@@ -37,6 +38,7 @@ final class HoldInvariant implements Invariant {
         }
         boolean isHeld = AppView.label(before, ReleaseLabels.HOLD) != null
                 && isPaused(before)
+                && AppView.label(after, ReleaseLabels.RECREATING) == null
                 && !FinishStep.ROLL.label().equals(AppView.label(after, ReleaseLabels.STEP));
         boolean byRelease = app.byUs() || ManifestWrites.WHO.equals(change.who());
         // If another client lifts the hold, the release can only react.

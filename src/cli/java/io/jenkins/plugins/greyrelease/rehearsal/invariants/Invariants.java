@@ -58,7 +58,8 @@ public final class Invariants {
                 new OneReleaseInvariant(),
                 new ExternalEditsInvariant(),
                 new AutoscalerInvariant(),
-                new HoldInvariant());
+                new HoldInvariant(),
+                new RecreateInvariant());
     }
 
     /** Starts watching an app in a cluster. The Deployment must exist, and the release must not have changed it yet. */

@@ -70,12 +70,23 @@ final class ClusterStartEvents {
         if (goal instanceof RolloutGoal.Grow grow && !reverts) {
             boolean starts = !(rollout.goal() instanceof RolloutGoal.Grow before) || before.batch() != grow.batch();
             if (starts && progress.reached() < grow.batch()) {
-                publisher.emit(Kind.BATCH_STARTED, cluster, grow.batch(), batchStarted(grow, progress.desired()));
+                publisher.emit(
+                        Kind.BATCH_STARTED,
+                        cluster,
+                        grow.batch(),
+                        batchStarted(rollout.context(), grow, progress.desired()));
             }
         }
     }
 
-    private Message batchStarted(RolloutGoal.Grow grow, int desired) {
+    private Message batchStarted(RolloutContext context, RolloutGoal.Grow grow, int desired) {
+        if (context.limits().surgeLimits().recreates()) {
+            return Message.of(
+                    "release.batch-recreates",
+                    "starting batch {0}: {1} has no canary, and gets all its new pods in the first batch",
+                    grow.batch(),
+                    spec.app());
+        }
         return spec.workload().kind().updatesInPlace()
                 ? Message.of(
                         "release.batch-started-in-place",
@@ -118,13 +129,8 @@ final class ClusterStartEvents {
                 context.journal().map(ClusterStartEvents::followers).orElse(List.of()));
     }
 
-    /** Until a script has run, it is unknown which of the held Deployments it changes. */
     private static List<String> followers(Journal journal) {
-        boolean isKnown = journal.hasCaptured() || journal.helmPlan().isPresent();
-        return journal.followers().stream()
-                .filter(each -> each.changes() || !isKnown)
-                .map(Follower::name)
-                .toList();
+        return journal.mayReplace().stream().map(Follower::name).toList();
     }
 
     /**

@@ -201,6 +201,11 @@ final class ReleaseLifecycle implements Release {
     }
 
     @Override
+    public List<String> downtime() {
+        return ReleaseRemarks.downtime(spec, contexts());
+    }
+
+    @Override
     public List<String> images() {
         return ImageChanges.of(spec.app(), contexts());
     }

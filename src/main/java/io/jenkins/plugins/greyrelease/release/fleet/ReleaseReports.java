@@ -150,15 +150,16 @@ final class ReleaseReports {
                     ClusterRollout rollout = rollouts.get(target.cluster());
                     int desired = state.progressOf(target.cluster()).desired();
                     int stablePods = rollout.context().limits().surge() ? desired : desired - target.to();
-                    boolean installs = rollout.context().installs();
+                    boolean recreates = rollout.context().limits().surgeLimits().recreates();
+                    boolean hasCanary = !rollout.context().installs() && !recreates;
                     return new BatchReport.ClusterEntry(
                             target.cluster(),
-                            state.spec().app() + (installs ? "" : "-" + release),
+                            state.spec().app() + (hasCanary ? "-" + release : ""),
                             state.spec().app(),
                             rollout.selector(Track.CANARY),
                             rollout.selector(Track.STABLE),
-                            target.to(),
-                            installs ? 0 : stablePods,
+                            recreates ? desired : target.to(),
+                            hasCanary ? stablePods : 0,
                             rollout.preview());
                 })
                 .toList();

@@ -58,7 +58,8 @@ public final class HeldRelease {
             Journal journal,
             LockstepDecision.Input input,
             CommandResult result) {
-        return new HeldRelease(HeldCluster.of(strategies, view, journal, input, result)).next();
+        HeldCluster cluster = HeldCluster.of(strategies, view, journal, input, result);
+        return new RecreatedMembers(cluster).afterCommand(new HeldRelease(cluster).next());
     }
 
     private RolloutAction next() {

@@ -127,7 +127,10 @@ record HeldRollback(HeldCluster cluster) {
     }
 
     private RolloutAction back(HeldMember member) {
-        return member.next(new RolloutGoal.Back(phase() == ReleasePhase.BACK_ALL));
+        RolloutAction action = member.next(new RolloutGoal.Back(phase() == ReleasePhase.BACK_ALL));
+        return RecreatedMembers.startsReplacement(action) && isForeign(member)
+                ? RecreatedMembers.modified(member)
+                : new RecreatedMembers(cluster).afterCommand(action);
     }
 
     /** Returns the next action until pods, routes and autoscalers are as they were before the first batch. */
@@ -144,6 +147,7 @@ record HeldRollback(HeldCluster cluster) {
         Optional<RolloutAction> early = command.awaitEnd()
                 .or(() -> (startsOldPods || isStalled())
                                 && needsUndo()
+                                && !new RecreatedMembers(cluster).areBeingReplaced()
                                 && obstacle().isEmpty()
                                 && cluster.command()
                                         .filter(CommandState::undoes)

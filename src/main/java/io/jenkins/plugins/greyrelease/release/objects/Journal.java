@@ -92,6 +92,12 @@ public record Journal(
                 delegated().orElseThrow().withCaptured(own));
     }
 
+    /** Returns the followers whose pods can be replaced. The effect of a script is unknown until it has run. */
+    public List<Follower> mayReplace() {
+        boolean isKnown = hasCaptured() || helmPlan().isPresent();
+        return followers.stream().filter(each -> each.changes() || !isKnown).toList();
+    }
+
     /** Whether the release installs the app for the first time. */
     public boolean installs() {
         return fromRevision == NO_REVISION;

@@ -28,7 +28,10 @@ public final class JournalDiff {
         // A log shows only the first lines, and they should tell whose pods are replaced.
         journal.followers().stream()
                 .filter(each -> each.changes() || journal.helmPlan().isEmpty())
-                .forEach(each -> lines.add(each.fields().named() + ": released in the same batches"
+                .forEach(each -> lines.add(each.fields().named()
+                        + (each.limits().surgeLimits().recreates()
+                                ? ": recreated in the first batch, with downtime"
+                                : ": released in the same batches")
                         + (each.changes() ? "" : " if the command changes it") + " ("
                         + CountText.of(each.limits().desired(), "pod") + ")"));
         lines(journal.workload()).stream()

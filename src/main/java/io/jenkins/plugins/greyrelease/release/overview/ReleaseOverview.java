@@ -148,19 +148,19 @@ public record ReleaseOverview(
         // deleted, the stable Deployment's pods are the new pods. Only a held Deployment still has old pods.
         FinishStep step = FinishStep.of(Workloads.label(app.stable(), ReleaseLabels.STEP));
         boolean handsOver = step == FinishStep.HANDOVER || step == FinishStep.DONE;
+        Pods old = handsOver ? app.origin().map(each -> pods(each.object())).orElse(Pods.NONE) : stable;
+        boolean isRecreated = Workloads.isRecreated(app.stable());
         return new ClusterProgress(
                 cluster.cluster(),
                 Stage.UNDER_WAY,
-                app.canary()
-                        .map(each -> Workloads.number(each, ReleaseLabels.BATCH, 0))
-                        .orElse(0),
+                Workloads.batch(app.stable(), app.canary()),
                 app.events().stream()
                         .flatMap(event -> ReleaseStartDetails.in(event).stream())
                         .map(ReleaseStartDetails::batches)
                         .findFirst()
                         .orElse(0),
-                canary.orElse(handsOver ? stable : Pods.NONE),
-                handsOver ? app.origin().map(each -> pods(each.object())).orElse(Pods.NONE) : stable,
+                canary.orElse(handsOver || isRecreated ? stable : Pods.NONE),
+                isRecreated ? Pods.NONE : old,
                 Optional.of(WaitingFor.in(app)),
                 cluster.outage(),
                 app.failing());

@@ -115,9 +115,7 @@ final class WaitingFor {
     }
 
     private Waiting forward() {
-        int batch = app.canary()
-                .map(each -> Workloads.number(each, ReleaseLabels.BATCH, 0))
-                .orElse(0);
+        int batch = Workloads.batch(app.stable(), app.canary());
         if (batch == 0
                 && HoldState.of(app.stable()) != HoldState.NONE
                 && last(Kind.CLUSTER_STARTED).isPresent()) {

@@ -91,7 +91,10 @@ record ChartComparison(
 
     List<HasMetadata> applied() {
         return Stream.concat(
-                        others().stream().map(ObjectPlanner.Planned::predicted),
+                        Stream.concat(
+                                others().stream().map(ObjectPlanner.Planned::predicted),
+                                RecreateRules.withRecreateStrategy(
+                                        planned.stream().filter(ChartComparison::isHeld))),
                         changes.after().stream().filter(GenericKubernetesResource.class::isInstance))
                 .toList();
     }
@@ -131,15 +134,7 @@ record ChartComparison(
 
     /** Returns the changes that would harm the old pods, which keep running after Helm has finished. */
     List<String> harms(boolean acceptsSharedConfig) {
-        Stream<String> recreated = planned.stream()
-                .filter(each -> isHeld(each) && replacesPods(each))
-                .filter(each ->
-                        each.change().after().at("/spec/strategy/type").asText().equals("Recreate"))
-                .map(
-                        each -> each.change().named()
-                                + " uses the Recreate strategy, so its old and new version cannot run at the same time. Upgrade it with a plain 'helm upgrade'");
         return Stream.of(
-                        recreated,
                         planned.stream()
                                 .filter(each -> isHeld(each) && replacesPods(each))
                                 .flatMap(each -> conflict(each).stream()),

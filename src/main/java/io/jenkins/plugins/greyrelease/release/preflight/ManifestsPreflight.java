@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.jenkins.plugins.greyrelease.manifest.ObjectContent;
 import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
 import io.jenkins.plugins.greyrelease.plan.Problems;
+import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec.Change;
 import io.jenkins.plugins.greyrelease.release.objects.Journal;
 import io.jenkins.plugins.greyrelease.release.objects.ObjectChange;
@@ -124,8 +125,10 @@ record ManifestsPreflight(Preflight app, MemberPreflight members, Change.Apply a
         return problems.isEmpty() ? checkDeployments(declared, all, warnings) : refused(declared.objects(), problems);
     }
 
-    private static boolean isRecreated(JsonNode deployment) {
-        return deployment.at("/spec/strategy/type").asText().equals("Recreate");
+    /** Whether the Deployment has the Recreate strategy although the release does not accept downtime. */
+    private boolean isRecreated(JsonNode deployment) {
+        return RecreateRules.hasRecreateStrategy(deployment)
+                && app.spec().limits().capacity() != ReleaseSpec.Capacity.RECREATE;
     }
 
     private String recreateProblem(Declared deployment) {
@@ -141,7 +144,8 @@ record ManifestsPreflight(Preflight app, MemberPreflight members, Change.Apply a
                                         ? "Apply the manifests with kubectl instead"
                                         : "Apply it separately first")
                                 + ". If both versions can run together, change its strategy to RollingUpdate in the manifests"
-                                + (deployment.planned().live().isPresent() ? " and in the cluster" : ""));
+                                + (deployment.planned().live().isPresent() ? " and in the cluster" : ""))
+                + ". " + RecreateRules.ADVICE;
     }
 
     private Optional<String> memberProblem(Declared deployment, ObjectRules rules) {
@@ -165,8 +169,12 @@ record ManifestsPreflight(Preflight app, MemberPreflight members, Change.Apply a
                 .filter(each -> each.changes() && each.template().isEmpty() && !isApp(each))
                 .map(Declared::planned)
                 .toList();
-        List<HasMetadata> applied =
-                others.stream().map(ObjectPlanner.Planned::predicted).toList();
+        List<HasMetadata> applied = Stream.concat(
+                        others.stream().map(ObjectPlanner.Planned::predicted),
+                        RecreateRules.withRecreateStrategy(all.stream()
+                                .filter(each -> each.template().isPresent() || isApp(each))
+                                .map(Declared::planned)))
+                .toList();
         boolean installs = Workloads.isBeingInstalled(objects.stable());
         CompletableFuture<List<MemberPreflight.Result>> followers = Futures.all(all.stream()
                 .filter(each -> each.template().isPresent() && !isApp(each))

@@ -34,6 +34,7 @@ public final class ReleaseRemarks {
         return Stream.of(
                         ImageChanges.of(spec.app(), contexts),
                         ImageChanges.warnings(contexts),
+                        downtime(spec, contexts),
                         rollbackOrigins(spec, contexts),
                         sources(spec, contexts),
                         missing(spec, contexts),
@@ -78,6 +79,11 @@ public final class ReleaseRemarks {
                         .filter(context -> context.journal().isPresent())
                         .toList(),
                 context -> JournalDiff.of(context.journal().orElseThrow()));
+    }
+
+    /** Returns one line for each Deployment that cannot run two versions. */
+    public static List<String> downtime(ReleaseSpec spec, Collection<RolloutContext> contexts) {
+        return merged(List.copyOf(contexts), context -> Downtime.of(spec.app(), context));
     }
 
     private static List<String> merged(List<RolloutContext> changing, Function<RolloutContext, List<String>> lines) {
@@ -139,7 +145,10 @@ public final class ReleaseRemarks {
             return List.of();
         }
         Map<String, List<String>> clusters = groupClusters(
-                contexts, context -> context.limits().surgeLimits().maxUnavailable());
+                contexts,
+                context -> context.limits().surgeLimits().recreates()
+                        ? "0"
+                        : context.limits().surgeLimits().maxUnavailable());
         clusters.remove("0");
         return clusters.entrySet().stream()
                 .map(each -> String.join(", ", each.getValue())

@@ -350,7 +350,7 @@ public final class ReleaseStart {
         PlanRequest request = results.request();
         Plan plan;
         try {
-            Set<String> whole = WholeClusters.of(found);
+            Set<String> whole = WholeClusters.of(spec, found);
             plan = attached.isPresent()
                     ? Plan.inProgress(request, desired, startedBatches, whole)
                     : Plan.of(request, desired, whole);

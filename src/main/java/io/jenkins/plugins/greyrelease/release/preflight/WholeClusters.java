@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.release.preflight;
 
+import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.workload.RolloutContext;
 import java.util.List;
 import java.util.Set;
@@ -9,9 +10,9 @@ import java.util.stream.Collectors;
 final class WholeClusters {
     private WholeClusters() {}
 
-    static Set<String> of(List<RolloutContext> contexts) {
+    static Set<String> of(ReleaseSpec spec, List<RolloutContext> contexts) {
         return contexts.stream()
-                .filter(WholeClusters::installsChart)
+                .filter(context -> installsChart(context) || recreatesAll(spec, context))
                 .map(RolloutContext::name)
                 .collect(Collectors.toSet());
     }
@@ -21,5 +22,16 @@ final class WholeClusters {
         return context.journal()
                 .filter(journal -> journal.installs() && journal.helmPlan().isPresent())
                 .isPresent();
+    }
+
+    /** If the journal of a resumed release could not be read, its other Deployments might still need their batches. */
+    private static boolean recreatesAll(ReleaseSpec spec, RolloutContext context) {
+        ReleaseSpec.Change change = spec.change().in(context.name());
+        return context.limits().surgeLimits().recreates()
+                && context.journal()
+                        .map(journal -> journal.mayReplace().stream()
+                                .allMatch(each -> each.limits().surgeLimits().recreates()))
+                        .orElse(!(change instanceof ReleaseSpec.Change.Apply
+                                || change instanceof ReleaseSpec.Change.Delegated));
     }
 }

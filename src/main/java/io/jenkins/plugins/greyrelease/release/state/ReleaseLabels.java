@@ -51,9 +51,9 @@ public final class ReleaseLabels {
      */
     public static final String DESIRED = PREFIX + "desired";
     /**
-     * The capacity mode, {@code surge} or {@code replace}. The mode depends on whether the app has an autoscaler. It is
-     * stored when the release starts, so that adding or removing an autoscaler does not change it. Set on the stable
-     * Deployment.
+     * The capacity mode, such as {@code surge} or {@code replace}. The mode depends on whether the app has an
+     * autoscaler. It is stored when the release starts, so that adding or removing an autoscaler does not change it.
+     * Set on the stable Deployment.
      */
     public static final String CAPACITY = PREFIX + "capacity";
 
@@ -68,6 +68,24 @@ public final class ReleaseLabels {
 
     /** The UID of the pod that is replaced next. Node drains and other releases count that pod as gone. */
     public static final String REPLACING = PREFIX + "replacing";
+
+    /** The value of {@link #CAPACITY} for a Deployment that cannot run two versions, and so has no canary. */
+    public static final String CAPACITY_RECREATE = "recreate";
+
+    /**
+     * Set by the write that lets Kubernetes recreate the pods with the target template. The value is the revision
+     * number that this template had before, or 0 if it is new.
+     */
+    public static final String RECREATED = PREFIX + "recreated";
+
+    /** The owner's strategy, while Kubernetes recreates the pods. Set on the stable Deployment. */
+    public static final String RECREATING = PREFIX + "recreating";
+
+    /** The owner's {@code revisionHistoryLimit}, while the release has raised it to keep the old ReplicaSet. */
+    public static final String HISTORY_LIMIT = PREFIX + "history-limit";
+
+    /** A label on a ReplicaSet that names the release that recreated the pods with it. It stays after the release. */
+    public static final String RECREATED_BY = PREFIX + "recreated-by";
     /**
      * The {@code spec.replicas} that the release last wrote. A mismatch means that another client has scaled the
      * Deployment. Set on both Deployments.

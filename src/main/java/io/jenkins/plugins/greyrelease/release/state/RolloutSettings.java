@@ -88,6 +88,9 @@ public record RolloutSettings(
 
     /** The value of {@link ReleaseLabels#CAPACITY}. */
     public String capacity() {
+        if (surgeLimits.recreates()) {
+            return ReleaseLabels.CAPACITY_RECREATE;
+        }
         return workload.kind().updatesInPlace() ? ReleaseLabels.IN_PLACE : surge ? "surge" : "replace";
     }
 

@@ -13,9 +13,20 @@ package io.jenkins.plugins.greyrelease.release.state;
  * @param maxUnavailable such as {@code 2} or {@code 25%}
  */
 public record SurgeLimits(String maxSurge, String maxUnavailable) {
+    /**
+     * The limits of a Deployment that cannot run two versions. No user can specify this maxSurge, so it is distinct
+     * from a rolling update without surge, in which terminating pods overlap with new ones.
+     */
+    public static final SurgeLimits RECREATE = new SurgeLimits("none", "100%");
+
+    /** Whether all pods are stopped before the first new pod starts. */
+    public boolean recreates() {
+        return equals(RECREATE);
+    }
+
     /** Returns how many pods are allowed in addition to {@code desired}. */
     public int surge(int desired) {
-        int surge = resolve(maxSurge, desired, true);
+        int surge = recreates() ? 0 : resolve(maxSurge, desired, true);
         return surge == 0 && unavailable(desired) == 0 ? 1 : surge;
     }
 
@@ -26,7 +37,7 @@ public record SurgeLimits(String maxSurge, String maxUnavailable) {
 
     /** Whether both limits resolve to 0 for this pod count, so that no pod could be replaced. */
     public boolean bothZero(int desired) {
-        return desired > 0 && resolve(maxSurge, desired, true) == 0 && unavailable(desired) == 0;
+        return desired > 0 && unavailable(desired) == 0 && resolve(maxSurge, desired, true) == 0;
     }
 
     /**

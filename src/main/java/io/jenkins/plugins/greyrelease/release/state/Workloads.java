@@ -121,14 +121,33 @@ public final class Workloads {
     }
 
     private static boolean keepsItsSize(HasMetadata stable) {
-        return label(stable, ReleaseLabels.CAPACITY).equals(ReleaseLabels.IN_PLACE);
+        return label(stable, ReleaseLabels.CAPACITY).equals(ReleaseLabels.IN_PLACE) || isLockedForRecreate(stable);
     }
 
     /** See {@code RolloutView.stableIsDesired}. */
     public static boolean stableIsDesired(HasMetadata stable, RolloutSettings settings) {
-        return settings.surge()
-                && !isLockedForReplace(stable)
-                && FinishStep.of(label(stable, ReleaseLabels.STEP)) == FinishStep.NONE;
+        return settings.surgeLimits().recreates()
+                || settings.surge()
+                        && !isLockedForReplace(stable)
+                        && FinishStep.of(label(stable, ReleaseLabels.STEP)) == FinishStep.NONE;
+    }
+
+    /** Whether the workload's lock records that its pods are recreated. The release then never scales the workload. */
+    public static boolean isLockedForRecreate(HasMetadata stable) {
+        return ReleaseLabels.CAPACITY_RECREATE.equals(label(stable, ReleaseLabels.CAPACITY));
+    }
+
+    /** Whether a release has recreated the workload's own pods with the target template, and has not rolled back. */
+    public static boolean isRecreated(HasMetadata stable) {
+        return !label(stable, ReleaseLabels.RECREATED).isEmpty()
+                && label(stable, ReleaseLabels.TEMPLATE).equals(label(stable, ReleaseLabels.TARGET));
+    }
+
+    /**
+     * Returns the highest batch that has started, or 0. A release without a canary records it on the stable workload.
+     */
+    public static int batch(HasMetadata stable, Optional<? extends HasMetadata> canary) {
+        return number(canary.isPresent() ? canary.get() : stable, ReleaseLabels.BATCH, 0);
     }
 
     /** Whether the workload's lock records replace mode. A rollback can use that mode after a release in surge mode. */

@@ -10,6 +10,7 @@ import io.jenkins.plugins.greyrelease.release.RollbackTarget;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
 import io.jenkins.plugins.greyrelease.release.state.WorkloadRevision;
+import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -91,10 +92,11 @@ public record RevisionHistory(String cluster, Revision now, List<Revision> befor
         // A release's ReplicaSet is named <app>-<release>-<hash>; an ordinary one is named <app>-<hash>.
         String name = set.name();
         int end = name.startsWith(app + "-") ? name.indexOf('-', app.length() + 1) : -1;
+        String recreatedBy = Workloads.label(set.object(), ReleaseLabels.RECREATED_BY);
         return new Revision(
                 set.number(),
                 TemplateHash.withoutHash(set.template()),
-                end < 0 ? "" : name.substring(app.length() + 1, end));
+                end < 0 || !recreatedBy.isEmpty() ? recreatedBy : name.substring(app.length() + 1, end));
     }
 
     /** The current revision, followed by the earlier ones. */

@@ -109,7 +109,13 @@ public sealed interface PreflightResult {
         public Limits inProgress(HasMetadata stable, int pods) {
             String capacity = Workloads.label(stable, ReleaseLabels.CAPACITY);
             boolean isSurge = capacity.isEmpty() ? surge : capacity.equals("surge");
-            return new Limits(pods, isSurge, surgeLimits, minReady, maxReplicas);
+            Limits limits = new Limits(pods, isSurge, surgeLimits, minReady, maxReplicas);
+            return Workloads.isLockedForRecreate(stable) ? limits.recreating() : limits;
+        }
+
+        /** Returns the limits for a Deployment that cannot run two versions. */
+        public Limits recreating() {
+            return new Limits(desired, false, SurgeLimits.RECREATE, minReady, maxReplicas);
         }
     }
 }

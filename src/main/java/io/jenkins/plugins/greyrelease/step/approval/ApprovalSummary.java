@@ -54,6 +54,7 @@ public final class ApprovalSummary {
             lines.addAll(progressLines(running.picture().clusters(), ballot));
             lines.addAll(historyLines(running.soFar(), ballot));
             lines.addAll(Message.plain(running.overloads()));
+            lines.addAll(Message.plain(running.downtime()));
             lines.addAll(changes(running.changes()));
             lines.addAll(section(
                     Message.of("briefing.config", "configuration changes:"),

@@ -102,7 +102,7 @@ public record CanaryBatchArgs(
                     + " Applies only if each cluster runs its own batches (the batch distribution is 'sequence').");
     static final Parameter<Capacity> CAPACITY = Parameter.choice("capacity", "Capacity strategy", Capacity.class)
             .help(
-                    "Strategy for making room for the canary pods: 'replace' (scale the stable version down as the canary grows), 'surge' (add the canary pods, and remove the stable pods at the end), or 'auto' ('surge' if the app has an autoscaler, and otherwise 'replace').");
+                    "Strategy for making room for the canary pods: 'replace' (scale the stable version down as the canary grows), 'surge' (add the canary pods, and remove the stable pods at the end), 'auto' ('surge' if the app has an autoscaler, and otherwise 'replace'), or 'recreate' (like 'auto', but a Deployment that cannot run two versions is stopped and then started with the new version, which causes downtime).");
     static final Parameter<String> MAX_SURGE = Parameter.amount("maxSurge", "Max surge")
             .ifAbsent("the Deployment's maxSurge")
             .help(
@@ -410,6 +410,11 @@ public record CanaryBatchArgs(
                     ON_FAILURE,
                     "is only valid if 'spread' is 'sequence'. With any other value, a batch"
                             + " spans several clusters and passes or fails as a whole");
+        }
+        if (limits.capacity() == Capacity.RECREATE) {
+            reader.misplaced(
+                    CAPACITY,
+                    "is only valid if 'spread' is 'sequence'. With any other value, the app could be down in several clusters before the first check");
         }
         if (batches.maxParallel() > 1) {
             reader.misplaced(MAX_PARALLEL, ONLY_IN_SEQUENCE);

@@ -167,6 +167,12 @@ public record ToolArgument(DeployTool tool, boolean acceptsSharedConfig, boolean
                     "makes the cluster differ from Git, so the GitOps controller would revert it. Add the ignore rules that docs/gitops.md describes, and then set the key \"ignoreRules\" of {0}",
                     GITOPS);
         }
+        if (is(reader, CanaryBatchArgs.CAPACITY, "recreate")) {
+            reader.misplaced(
+                    CanaryBatchArgs.CAPACITY,
+                    "cannot be combined with the commands of {0}, because a rollback must write the old pod template, and the GitOps controller would revert that",
+                    GITOPS);
+        }
         if (is(reader, CanaryBatchArgs.ON_FAILURE, "continue")) {
             reader.misplaced(
                     CanaryBatchArgs.ON_FAILURE,

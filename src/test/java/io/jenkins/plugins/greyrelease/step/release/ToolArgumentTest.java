@@ -130,4 +130,12 @@ class ToolArgumentTest {
 
         assertThatThrownBy(() -> read(pipeline)).hasMessageContaining("occurs more than once");
     }
+
+    @Test
+    void recreateIsRejectedWithGitopsCommandsAndWithBatchesThatSpanClusters() {
+        assertThatThrownBy(() -> read(Map.of("capacity", "recreate", "gitops", Map.of("apply", "a", "undo", "b"))))
+                .hasMessageContaining("a rollback must write the old pod template");
+        assertThatThrownBy(() -> read(Map.of("capacity", "recreate", "spread", "even")))
+                .hasMessageContaining("could be down in several clusters");
+    }
 }

@@ -57,7 +57,7 @@ final class BatchDecision {
                 : new Reached(End.BATCH, message);
     }
 
-    private static DeploymentEdit reached(DeploymentEdit edit, DeploymentView view, int batch) {
+    static DeploymentEdit reached(DeploymentEdit edit, DeploymentView view, int batch) {
         return edit.label(ReleaseLabels.REACHED, batch)
                 .label(ReleaseLabels.SETTLED, view.newPods().active())
                 .label(ReleaseLabels.RESTARTS, view.newPods().restarts());

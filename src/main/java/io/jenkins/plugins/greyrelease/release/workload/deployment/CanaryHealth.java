@@ -19,7 +19,9 @@ final class CanaryHealth {
     static Optional<RolloutAction> failing(DeploymentView view) {
         PodHealth health = health(view);
         return health.fatal()
-                .or(() -> view.canary().flatMap(canary -> health.sinceReached()))
+                .or(() -> view.canary().isPresent() || RecreateDecision.hasStarted(view)
+                        ? health.sinceReached()
+                        : Optional.empty())
                 .flatMap(reason -> failed(view, reason));
     }
 
@@ -51,6 +53,13 @@ final class CanaryHealth {
     }
 
     private static Optional<RolloutAction> failed(DeploymentView view, Object reason) {
+        if (view.settings().surgeLimits().recreates()) {
+            return Optional.of(new RolloutAction.Failed(Message.of(
+                    "status.recreate-failed",
+                    "Deployment {0}: {1}",
+                    view.settings().app(),
+                    reason)));
+        }
         return Optional.of(new RolloutAction.Failed(Message.of(
                 "status.canary-failed", "canary {0}: {1}", view.settings().canaryName(), reason)));
     }

@@ -62,6 +62,16 @@ final class DeploymentEdit extends WorkloadEdit {
         return this;
     }
 
+    DeploymentEdit strategy(io.fabric8.kubernetes.api.model.apps.DeploymentStrategy strategy) {
+        spec.setStrategy(strategy);
+        return this;
+    }
+
+    DeploymentEdit revisionHistoryLimit(int limit) {
+        spec.setRevisionHistoryLimit(limit);
+        return this;
+    }
+
     /** Sets the pod template. {@code generation} is the Deployment's generation before this write. */
     DeploymentEdit template(PodTemplateSpec template, Long generation) {
         spec.setTemplate(template);

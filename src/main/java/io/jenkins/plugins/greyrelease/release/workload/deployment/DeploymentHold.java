@@ -8,6 +8,7 @@ import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
 import io.jenkins.plugins.greyrelease.release.snapshot.AppObjects;
 import io.jenkins.plugins.greyrelease.release.snapshot.RolloutView;
 import io.jenkins.plugins.greyrelease.release.state.FinishStep;
+import io.jenkins.plugins.greyrelease.release.state.HoldState;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
@@ -48,7 +49,7 @@ final class DeploymentHold implements WorkloadHold {
 
     @Override
     public boolean mustStartOldPods(RolloutView view) {
-        return Workloads.replicas(view.stable()) < view.desired();
+        return Workloads.replicas(view.stable()) < view.desired() || Workloads.isRecreated(view.stable());
     }
 
     @Override
@@ -66,6 +67,9 @@ final class DeploymentHold implements WorkloadHold {
     @Override
     public Optional<String> breach(RolloutView held) {
         DeploymentView view = (DeploymentView) held;
+        if (RecreateDecision.hasStarted(view) && (HoldState.of(view.stable()) != HoldState.OPEN || view.rollsBack())) {
+            return Optional.empty();
+        }
         if (!isSet(view.stable())) {
             return Optional.of("was unpaused, so Kubernetes replaces its pods without batches");
         }
@@ -83,7 +87,8 @@ final class DeploymentHold implements WorkloadHold {
     @Override
     public Optional<String> obstacle(RolloutView held) {
         DeploymentView view = (DeploymentView) held;
-        if ("Recreate".equals(view.stable().getSpec().getStrategy().getType())) {
+        if (RecreatePreflight.hasRecreateStrategy(view.stable())
+                && !view.settings().surgeLimits().recreates()) {
             return Optional.of("now uses the Recreate strategy, so two versions must not run at the same time");
         }
         boolean isCutOff = view.oldPods().ready() > 0

@@ -26,7 +26,7 @@ final class DeploymentLimits {
                 stable.getSpec().getReplicas() == null ? 1 : stable.getSpec().getReplicas();
         boolean scaled = autoscaler instanceof Autoscalers.Scaler;
         boolean surge = spec.limits().capacity() == ReleaseSpec.Capacity.SURGE
-                || spec.limits().capacity() == ReleaseSpec.Capacity.AUTO
+                || spec.limits().capacity().isAutomatic()
                         && (scaled || spec.traffic().isApart());
         Integer ownMinReady = stable.getSpec().getMinReadySeconds();
         Duration minReady = spec.timing().minReady().orElse(Duration.ofSeconds(ownMinReady == null ? 0 : ownMinReady));

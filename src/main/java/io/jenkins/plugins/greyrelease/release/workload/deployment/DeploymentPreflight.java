@@ -88,7 +88,8 @@ final class DeploymentPreflight {
         }
         PreflightRules.check(objects, spec, wanted.get(), spec.app() + "-" + release, problems);
         Autoscalers autoscalers = PreflightRules.autoscalers(objects);
-        Limits limits = DeploymentLimits.of(spec, objects.stable(), autoscalers);
+        Limits limits =
+                new RecreatePreflight(objects, spec).limits(DeploymentLimits.of(spec, objects.stable(), autoscalers));
         PreflightRules.limits(objects, spec, wanted.get(), limits, problems);
         return new NewPodsCheck(cluster, spec, request.images())
                 .ofUpdate(objects, wanted.get())

@@ -57,8 +57,10 @@ public final class DeploymentStrategy implements WorkloadStrategy {
 
     @Override
     public String hash(AppObjects objects, RolloutSettings settings, Track track) {
-        if (objects.stable().filter(Workloads::isBeingInstalled).isPresent()) {
-            // The new pods of a first installation belong to the app's own Deployment, and there are no old pods.
+        if (objects.stable()
+                .filter(each -> Workloads.isBeingInstalled(each) || Workloads.isRecreated(each))
+                .isPresent()) {
+            // The new pods belong to the app's own Deployment, and there are no old pods.
             return track == Track.CANARY ? ownHash(objects, settings, Track.STABLE) : "";
         }
         return ownHash(objects, settings, track);
@@ -122,6 +124,9 @@ public final class DeploymentStrategy implements WorkloadStrategy {
         if (InstallDecision.applies(view)) {
             return new InstallDecision(view);
         }
+        if (settings.surgeLimits().recreates()) {
+            return new RecreateDecision(view);
+        }
         return view.isHeld() ? new HeldDecision(view) : new DeploymentDecision(view);
     }
 
@@ -132,6 +137,7 @@ public final class DeploymentStrategy implements WorkloadStrategy {
 
     @Override
     public boolean introducesTemplate(RolloutAction action) {
-        return action instanceof RolloutAction.Create<?> create && create.kind() == Kind.DEPLOYMENT;
+        return action instanceof RolloutAction.Create<?> create && create.kind() == Kind.DEPLOYMENT
+                || RecreateDecision.starts(action);
     }
 }

@@ -51,7 +51,9 @@ public record DeploymentView(
         Optional<Deployment> canary = seen.canary().map(Deployment.class::cast);
         List<ReplicaSet> sets = Deployments.replicaSets(seen.revisions());
         List<ReplicaSet> newPods = sets.stream()
-                .filter(rs -> belongsToCanary(rs, canary, settings))
+                .filter(rs -> settings.surgeLimits().recreates()
+                        ? hasTargetTemplate(rs, stable, settings)
+                        : belongsToCanary(rs, canary, settings))
                 .toList();
         List<ReplicaSet> oldPods = sets.stream()
                 .filter(rs -> !newPods.contains(rs))
@@ -65,6 +67,13 @@ public record DeploymentView(
                 stable,
                 VersionPods.of(oldPods, podsOf(oldPods, seen), seen.serving()),
                 VersionPods.of(newPods, podsOf(newPods, seen), seen.serving()));
+    }
+
+    /** The template of a Deployment that is only held as a precaution is both its target and its origin. */
+    private static boolean hasTargetTemplate(ReplicaSet set, Deployment stable, RolloutSettings settings) {
+        return Workloads.owns(stable, set)
+                && TemplateHash.same(set.getSpec().getTemplate(), settings.template())
+                && !TemplateHash.matches(Workloads.label(stable, ReleaseLabels.ORIGIN), settings.template());
     }
 
     private static boolean belongsToCanary(ReplicaSet set, Optional<Deployment> canary, RolloutSettings settings) {

@@ -39,6 +39,9 @@ final class DryRunWrites {
      */
     CompletableFuture<List<String>> problems(
             Deployment stable, RolloutSettings settings, int desired, List<ReplicaSet> owned) {
+        if (settings.surgeLimits().recreates()) {
+            return CompletableFuture.completedFuture(List.of());
+        }
         Deployment canary = CanaryDeployment.build(stable, owned, settings, desired);
         CompletableFuture<List<String>> created = cluster.create(Kind.DEPLOYMENT, canary, WriteOptions.DRY_RUN)
                 .handle((response, failure) -> failure == null

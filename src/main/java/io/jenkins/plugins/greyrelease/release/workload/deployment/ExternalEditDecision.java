@@ -73,7 +73,7 @@ final class ExternalEditDecision {
                         + ". Restore the previous template to resume the release, or roll back. A rollback keeps the modified template");
     }
 
-    private static Optional<Stop> stableEdited(DeploymentView view) {
+    static Optional<Stop> stableEdited(DeploymentView view) {
         if (templateEdited(view)) {
             return Optional.of(edited(view));
         }

@@ -122,7 +122,11 @@ record HeldDecision(DeploymentView view) implements WorkloadDecision {
                                 .isPresent()) {
             return new HeldHandOver(view).abandon();
         }
-        RolloutAction action = unheld().rollBack();
+        return lifting(unheld().rollBack());
+    }
+
+    /** Extends the write that ends a rollback, so that it also lifts the hold. Other actions are returned unchanged. */
+    RolloutAction lifting(RolloutAction action) {
         boolean unlocks = view.stableUpdate(action)
                 .filter(update -> HoldState.of(update.object()) == HoldState.NONE)
                 .isPresent();

@@ -1,6 +1,5 @@
 package io.jenkins.plugins.greyrelease.release.workload.deployment;
 
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.jenkins.plugins.greyrelease.hpa.Autoscalers;
@@ -18,7 +17,6 @@ import io.jenkins.plugins.greyrelease.runtime.CountText;
 import io.jenkins.plugins.greyrelease.runtime.Durations;
 import io.jenkins.plugins.greyrelease.runtime.NamePatterns;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -35,6 +33,7 @@ final class PreflightRules {
             PodTemplateSpec template,
             String canaryName,
             Problems problems) {
+        new RecreatePreflight(objects, spec).problems().forEach(problems::add);
         workload(objects, problems);
         OwnerRules.check(spec, objects.stable(), problems);
         if (canaryName.length() > NamePatterns.MAX_LABEL_LENGTH) {
@@ -61,6 +60,11 @@ final class PreflightRules {
     static void limits(
             PreflightObjects objects, ReleaseSpec spec, PodTemplateSpec template, Limits limits, Problems problems) {
         SurgeLimits surgeLimits = limits.surgeLimits();
+        if (surgeLimits.recreates()) {
+            // No extra pod ever runs, so neither the surge nor the quota can prevent the release.
+            deadlines(objects.stable(), spec, limits.minReady(), problems);
+            return;
+        }
         if (spec.change() instanceof ReleaseSpec.Change.Delegated && surgeLimits.surge(1) == 0) {
             problems.add(
                     named(objects.stable())
@@ -116,29 +120,11 @@ final class PreflightRules {
     private static void workload(PreflightObjects objects, Problems problems) {
         Deployment stable = objects.stable();
         String app = named(stable);
-        var strategy = stable.getSpec().getStrategy();
-        if (strategy != null && "Recreate".equals(strategy.getType())) {
-            problems.add(app + " uses the Recreate strategy, which does not allow two versions to run at the same"
-                    + " time. A grey release needs both versions to run together. Deploy new versions"
-                    + " with kubectl apply instead. If two versions can safely run together, set the"
-                    + " strategy to RollingUpdate in the manifest, and apply it or run: kubectl patch " + app + " -n "
-                    + stable.getMetadata().getNamespace()
-                    + " -p '{\"spec\":{\"strategy\":{\"type\":\"RollingUpdate\"}}}'");
-        }
         if (Boolean.TRUE.equals(stable.getSpec().getPaused())) {
             problems.add(app + " is paused (spec.paused). Unpause it first: kubectl rollout resume " + app + " -n "
                     + stable.getMetadata().getNamespace());
         }
         midRollout(objects).ifPresent(problems::add);
-        for (PersistentVolumeClaim claim : objects.claims()) {
-            List<String> modes = claim.getSpec().getAccessModes();
-            if (modes != null && !modes.contains("ReadWriteMany") && !modes.contains("ReadOnlyMany")) {
-                problems.add("PersistentVolumeClaim " + claim.getMetadata().getName() + " of " + app
-                        + " has the access modes " + modes
-                        + ", so pods of two versions on different nodes cannot share it. Use a ReadWriteMany"
-                        + " volume, or deploy new versions with kubectl apply and the Recreate strategy");
-            }
-        }
         Map<String, String> labels = podLabels(stable.getSpec().getTemplate());
         for (Deployment other : objects.deployments()) {
             if (!other.getMetadata().getName().equals(stable.getMetadata().getName())

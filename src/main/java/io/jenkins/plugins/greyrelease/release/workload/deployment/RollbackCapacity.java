@@ -2,7 +2,6 @@ package io.jenkins.plugins.greyrelease.release.workload.deployment;
 
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.jenkins.plugins.greyrelease.release.PodLimits;
-import io.jenkins.plugins.greyrelease.release.ReleaseSpec.Capacity;
 import io.jenkins.plugins.greyrelease.release.TrafficPolicy;
 import io.jenkins.plugins.greyrelease.release.decide.AutoscalerDecision;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
@@ -21,7 +20,7 @@ final class RollbackCapacity {
      * apply to a rollback, but a blue-green switch needs all pods of both versions.
      */
     static boolean mustReplace(PodLimits limits, TrafficPolicy traffic, int pods, int maxReplicas) {
-        return limits.capacity() == Capacity.AUTO && !traffic.switches() && 2L * pods > maxReplicas;
+        return limits.capacity().isAutomatic() && !traffic.switches() && 2L * pods > maxReplicas;
     }
 
     /**

@@ -62,7 +62,11 @@ final class RolloutRecovery {
         return new PreflightReader(cluster, spec.namespace()).read(stable).thenCompose(objects -> {
             Autoscalers autoscalers = PreflightRules.autoscalers(objects);
             return new StoredProgress(member, spec, objects)
-                    .ended(DeploymentLimits.of(spec, stable, autoscalers), autoscalers, byThisRelease);
+                    .ended(
+                            new RecreatePreflight(objects, spec)
+                                    .limitsAfterRelease(DeploymentLimits.of(spec, stable, autoscalers)),
+                            autoscalers,
+                            byThisRelease);
         });
     }
 
@@ -85,9 +89,7 @@ final class RolloutRecovery {
         Limits limits = DeploymentLimits.of(spec, stable, autoscalers);
         int desired = Workloads.desired(stable, canary);
         boolean installs = Workloads.isBeingInstalled(stable);
-        int batch = (installs ? Optional.of(stable) : canary)
-                .map(each -> Workloads.number(each, ReleaseLabels.BATCH, 0))
-                .orElse(0);
+        int batch = Workloads.batch(stable, canary);
         List<ReplicaSet> sets = Stream.concat(Stream.of(stable), canary.stream())
                 .flatMap(owner -> PreflightObjects.owned(owner, objects.replicaSets()).stream())
                 .toList();
