@@ -13,3 +13,5 @@ hasNumericPort: false
 selectsVersion: false
 # Adds an object that the API server rejects, and that preflight cannot check
 hasInvalidRole: false
+# Gives the worker the Recreate strategy, and cart a rolling update and the volume claim "data"
+isExclusive: false

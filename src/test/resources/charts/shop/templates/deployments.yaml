@@ -19,12 +19,20 @@ spec:
   paused: false
   {{- end }}
   revisionHistoryLimit: {{ .revisionHistoryLimit }}
+  {{- if .isExclusive }}
+  strategy:
+    type: {{ eq $name "cart" | ternary "RollingUpdate" "Recreate" }}
+  {{- end }}
   selector:
     matchLabels: {app: {{ $name }}}
   template:
     metadata:
       labels: {app: {{ $name }}, version: {{ .version }}}
     spec:
+      {{- if and .isExclusive (eq $name "cart") }}
+      volumes:
+        - {name: data, persistentVolumeClaim: {claimName: data}}
+      {{- end }}
       containers:
         - name: server
           image: {{ $name }}:{{ .version }}

@@ -175,6 +175,29 @@ class RealHelmTest {
     }
 
     @WithBothHelms
+    void deploymentsThatCannotRunTwoVersionsAreRecreated(int helm) {
+        open(helm, 1);
+        first.createClaim("data");
+        plainUpgrade("isExclusive=true");
+        assertDeployed("v1", 2);
+        first.startedPods.clear();
+
+        shop.check = batch -> false;
+        shop.run(
+                chart("isExclusive=true,version=v3,revisionHistoryLimit=0").capacity(ReleaseSpec.Capacity.RECREATE),
+                ROLLED_BACK);
+        assertDeployed("v1", 2);
+        shop.check = batch -> Workloads.paused(first.cart());
+        shop.run(chart("isExclusive=true,version=v2").capacity(ReleaseSpec.Capacity.RECREATE), RELEASED);
+        assertDeployed("v2", 2);
+        shop.run(Specs.of("cart").earlier(), RELEASED);
+        assertDeployed("v1", 2);
+
+        assertThat(first.overlaps).isEmpty();
+        assertThat(first.startedPods).as("three pods, replaced four times").hasSize(12);
+    }
+
+    @WithBothHelms
     void failedInstallationCanBeRepeated(int helm) {
         open(helm, 1);
         installs = true;

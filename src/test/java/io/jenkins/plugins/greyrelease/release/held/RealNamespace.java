@@ -21,21 +21,25 @@ import io.jenkins.plugins.greyrelease.kube.contract.RealClusters;
 import io.jenkins.plugins.greyrelease.manifest.ObjectContent;
 import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
 import io.jenkins.plugins.greyrelease.release.objects.Journal;
+import io.jenkins.plugins.greyrelease.release.snapshot.PodState;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.release.template.TemplateDiff;
 import io.jenkins.plugins.greyrelease.runtime.Json;
 import io.jenkins.plugins.greyrelease.runtime.TestTimeout;
+import java.io.ByteArrayInputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
@@ -52,6 +56,10 @@ final class RealNamespace implements AutoCloseable {
     /** The image of each pod that has been created. */
     final List<String> startedPods = new CopyOnWriteArrayList<>();
 
+    /** The images of the pods that started while a pod of another version of the same app existed. */
+    final List<String> overlaps = new CopyOnWriteArrayList<>();
+
+    private final Map<String, Pod> existing = new ConcurrentHashMap<>();
     private final RealClusters real;
     private final String name;
     private final SharedIndexInformer<Pod> pods;
@@ -67,13 +75,25 @@ final class RealNamespace implements AutoCloseable {
             @Override
             public void onAdd(Pod pod) {
                 startedPods.add(image(pod));
+                if (existing.values().stream()
+                        .anyMatch(other -> Workloads.label(other, "app").equals(Workloads.label(pod, "app"))
+                                && !image(other).equals(image(pod)))) {
+                    overlaps.add(image(pod));
+                }
+                existing.put(pod.getMetadata().getUid(), pod);
             }
 
             @Override
-            public void onUpdate(Pod before, Pod after) {}
+            public void onUpdate(Pod before, Pod after) {
+                if (PodState.ended(after)) {
+                    existing.remove(after.getMetadata().getUid());
+                }
+            }
 
             @Override
-            public void onDelete(Pod pod, boolean isStale) {}
+            public void onDelete(Pod pod, boolean isStale) {
+                existing.remove(pod.getMetadata().getUid());
+            }
         });
         grant(Role.RELEASE);
         grant(Role.MANIFESTS);
@@ -113,6 +133,32 @@ final class RealNamespace implements AutoCloseable {
 
     private static String image(Pod pod) {
         return pod.getSpec().getContainers().get(0).getImage();
+    }
+
+    /** Creates a ReadWriteOnce claim, and a volume that is deleted together with the namespace. */
+    void createClaim(String claim) {
+        admin.load(new ByteArrayInputStream("""
+        apiVersion: v1
+        kind: PersistentVolume
+        metadata:
+          name: %1$s
+          ownerReferences: [{apiVersion: v1, kind: Namespace, name: %1$s, uid: %3$s}]
+        spec: {capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /data}}
+        ---
+        apiVersion: v1
+        kind: PersistentVolumeClaim
+        metadata: {name: %2$s}
+        spec: {volumeName: %1$s, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+        """.formatted(
+                                name,
+                                claim,
+                                admin.namespaces()
+                                        .withName(name)
+                                        .get()
+                                        .getMetadata()
+                                        .getUid())
+                        .getBytes(StandardCharsets.UTF_8)))
+                .create();
     }
 
     Deployment cart() {
