@@ -114,6 +114,12 @@ record InPlaceDecision(InPlaceView view, UpdateStrategyHold hold, PodReplacement
 
     @Override
     public Optional<RolloutAction> acceptFailures() {
+        if (hasLostBatch()) {
+            return Optional.of(view.edit()
+                    .without(ReleaseLabels.REACHED)
+                    .without(ReleaseLabels.SETTLED)
+                    .write("repeating the batch of " + title() + ", because a user resumed the release"));
+        }
         int restarts = health().restarts();
         return restarts <= Workloads.number(view.stable(), ReleaseLabels.RESTARTS, 0)
                 ? Optional.empty()
@@ -128,7 +134,19 @@ record InPlaceDecision(InPlaceView view, UpdateStrategyHold hold, PodReplacement
                 ? Optional.empty()
                 : health().fatal()
                         .or(health()::sinceReached)
+                        .or(() -> Optional.of(
+                                        "all its new pods were removed by a scale-down or with their nodes, so the check proves nothing")
+                                .filter(reason -> hasLostBatch()))
                         .map(reason -> new RolloutAction.Failed(title() + ": " + reason));
+    }
+
+    /** Whether a scale-down or the loss of nodes has removed all new pods, so that the check tests nothing. */
+    private boolean hasLostBatch() {
+        return !view.restores()
+                && view.isSynced()
+                && Workloads.number(view.stable(), ReleaseLabels.SETTLED, 0) > 0
+                && view.hasOutdated()
+                && view.included().stream().allMatch(Place::isOutdated);
     }
 
     @Override

@@ -112,6 +112,7 @@ class InPlacePropertiesTest {
         private final List<String> steps = new ArrayList<>();
         private final List<String> overexposed = new ArrayList<>();
         private Release current;
+        private boolean hasRejected;
 
         Trial(long seed, WorkloadKind kind) {
             random = new SplittableRandom(seed);
@@ -135,10 +136,13 @@ class InPlacePropertiesTest {
                 app.assertUnlocked(cluster, outcome == RELEASED ? "v2" : "v1");
             }
             assertThat(overexposed).isEmpty();
-            assertThat(failure != Failure.NEVER_READY && failure != Failure.CRASH_LOOP && failure != Failure.CHECK
-                            || outcome == ROLLED_BACK)
+            boolean isBad = failure == Failure.NEVER_READY || failure == Failure.CRASH_LOOP || hasRejected;
+            assertThat(!isBad || outcome == ROLLED_BACK)
+                    .as("a bad version is rolled back")
                     .isTrue();
-            assertThat(failure != Failure.NONE || outcome == RELEASED)
+            // A version can be the reason for a reboot, and a check needs new pods.
+            boolean mayFail = hasShrunk() || steps.stream().anyMatch(step -> step.startsWith("reboot"));
+            assertThat(failure != Failure.NONE || mayFail || outcome == RELEASED)
                     .as("a healthy version is released")
                     .isTrue();
             rig.time.advance(Duration.ofMinutes(5));
@@ -201,6 +205,7 @@ class InPlacePropertiesTest {
                             && place.cluster().equals(last)
                             && (failsEarly || app.places(last, "v1").isEmpty());
                 }
+                hasRejected |= fails;
                 ReleaseHooks.Verdict verdict =
                         fails ? new ReleaseHooks.Verdict.Rejected("errors") : new ReleaseHooks.Verdict.Passed();
                 CompletableFuture<ReleaseHooks.Verdict> later = new CompletableFuture<>();

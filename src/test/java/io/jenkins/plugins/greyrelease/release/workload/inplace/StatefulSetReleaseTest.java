@@ -138,6 +138,22 @@ class StatefulSetReleaseTest {
     }
 
     @Test
+    void aScaleDownThatRemovesTheNewPodsFailsTheBatch() {
+        db.install("replicas: 4,", 1);
+        InPlaceRig.Waiting waiting =
+                db.startUntilCheck(db.specs(pods(1), rest()).onFailure(OnFailure.PAUSE));
+
+        db.edit(A, "{'spec': {'replicas': 3}}");
+        rig.until(() -> !Workloads.label(db.workload(A), ReleaseLabels.PAUSED).isEmpty());
+        assertThat(rig.tail()).contains("so the check proves nothing");
+
+        waiting.release().command(Release.Command.RESUME, "alice");
+        rig.untilLogged("batch 1 is ready: 1 of 3 pods");
+        assertThat(rig.end(waiting.pass()).outcome()).isEqualTo(RELEASED);
+        db.assertRuns(A, "v2");
+    }
+
+    @Test
     void waitsForABudgetThatANeighbourHasExhausted() {
         db.install("replicas: 3,", 1);
         db.budget("team: shop", "maxUnavailable: 1");
