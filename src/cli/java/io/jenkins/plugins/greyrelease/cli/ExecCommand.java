@@ -49,7 +49,7 @@ final class ExecCommand extends FleetCommand {
     @Override
     public Integer call() throws IOException {
         Map<String, Object> given = options.given();
-        given.put("app", app.name());
+        given.put("app", app.argument());
         given.put("namespace", app.namespace());
         given.put("command", command.size() == 1 ? command.get(0) : command);
         PodExecArgs args = PodExecArgs.from(given);

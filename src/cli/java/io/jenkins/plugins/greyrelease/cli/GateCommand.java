@@ -8,6 +8,7 @@ import io.jenkins.plugins.greyrelease.cli.option.FleetOptions;
 import io.jenkins.plugins.greyrelease.cli.option.GateOptions;
 import io.jenkins.plugins.greyrelease.kube.fleet.ClusterSpec;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetSpec;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadKind;
 import io.jenkins.plugins.greyrelease.metric.CountedRequests;
 import io.jenkins.plugins.greyrelease.metric.Measurement;
 import io.jenkins.plugins.greyrelease.metric.MetricServers;
@@ -69,6 +70,10 @@ final class GateCommand extends FleetCommand {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        if (app.kind().filter(WorkloadKind::updatesInPlace).isPresent()) {
+            throw usageError("--app: only the gate of a Deployment can be replayed, because the pod names of a "
+                    + app.kind().get().title() + " do not show which version a pod ran");
+        }
         MetricGateArgs args = gate.args();
         Instant from = gate.startTime();
         String stable = hash("--old", old);

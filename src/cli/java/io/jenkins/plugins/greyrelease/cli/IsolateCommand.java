@@ -64,7 +64,7 @@ final class IsolateCommand extends FleetCommand {
                 return list(session);
             }
         }
-        given.put("app", app.name());
+        given.put("app", app.argument());
         given.put("namespace", app.namespace());
         IsolatePodArgs args = IsolatePodArgs.from(given);
         return run(args);

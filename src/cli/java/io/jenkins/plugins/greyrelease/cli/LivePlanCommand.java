@@ -91,6 +91,10 @@ final class LivePlanCommand extends BaseCommand {
             throw usageError("--against: '" + against + "' is not a valid value. The only valid value is 'live'");
         }
         TextFiles.mustBeWritable(outFile);
+        return release.app().withKind(this::plan);
+    }
+
+    private int plan() throws IOException {
         var request = release.request(clusters.selectors());
         try (LiveSession session = LiveSession.open(clusters, err())) {
             LiveHost host = new LiveHost(

@@ -72,7 +72,8 @@ final class MissedRelease {
                 session.fleet(),
                 releases.others(),
                 command.app().namespace(),
-                command.app().name()));
+                command.app().name(),
+                releases.missed().get(0).kind()));
         if (version.image().isEmpty()) {
             err.println("grey: the other clusters do not all run the same version (" + version.description()
                     + "). Release the intended version with: grey run --clusters " + String.join(",", clusters)
@@ -111,7 +112,11 @@ final class MissedRelease {
                 .request()
                 .map(request -> request.with(change))
                 .orElseGet(() -> CanaryBatchArgs.from(Map.of(
-                                "app", command.app().name(),
+                                "app",
+                                        releases.missed()
+                                                .get(0)
+                                                .kind()
+                                                .app(command.app().name()),
                                 "namespace", command.app().namespace(),
                                 "image", change.images().get(0),
                                 "batches", "1, rest"))

@@ -1,25 +1,27 @@
 package io.jenkins.plugins.greyrelease.cli;
 
-import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.jenkins.plugins.greyrelease.cli.option.CompletionCandidates;
 import io.jenkins.plugins.greyrelease.cli.option.TextFiles;
 import io.jenkins.plugins.greyrelease.kube.fleet.ClusterSelection;
 import io.jenkins.plugins.greyrelease.kube.fleet.ClusterSpec;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetReader;
 import io.jenkins.plugins.greyrelease.manifest.Manifests;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadKind;
 import io.jenkins.plugins.greyrelease.plan.BatchSize;
 import io.jenkins.plugins.greyrelease.plan.Plan;
 import io.jenkins.plugins.greyrelease.plan.PlanRequest;
 import io.jenkins.plugins.greyrelease.plan.Problems;
 import io.jenkins.plugins.greyrelease.plan.Spread;
 import io.jenkins.plugins.greyrelease.runtime.NameSuggestions;
+import io.jenkins.plugins.greyrelease.step.AppName;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -29,7 +31,10 @@ import picocli.CommandLine.Option;
 final class PlanInput {
     private static final Pattern COUNTED = Pattern.compile("(.*)=(\\d{1,6})");
 
-    @Option(names = "--app", paramLabel = "NAME", description = "Name of the Deployment.")
+    @Option(
+            names = "--app",
+            paramLabel = "NAME",
+            description = "Name of the Deployment, or statefulset/NAME or daemonset/NAME.")
     private String app;
 
     @Option(
@@ -198,25 +203,33 @@ final class PlanInput {
         if (manifests == null) {
             return Optional.empty();
         }
-        List<Deployment> all = Manifests.load(manifests, namespace).objects().stream()
-                .filter(Deployment.class::isInstance)
-                .map(Deployment.class::cast)
+        AppName name = AppName.of(app);
+        if (name.kind() == WorkloadKind.DAEMON_SET) {
+            problems.add(
+                    "--clusters: a manifest does not show how many pods a DaemonSet has. Use name=pods, or --against live");
+            return Optional.empty();
+        }
+        List<HasMetadata> all = Manifests.load(manifests, namespace).objects().stream()
+                .filter(name.kind().kind().type()::isInstance)
                 .filter(d -> namespace.equals(d.getMetadata().getNamespace()))
+                .map(HasMetadata.class::cast)
                 .toList();
-        Optional<Deployment> found =
-                all.stream().filter(d -> d.getMetadata().getName().equals(app)).findFirst();
+        Optional<HasMetadata> found = all.stream()
+                .filter(d -> d.getMetadata().getName().equals(name.name()))
+                .findFirst();
         if (found.isEmpty()) {
+            String kind = name.kind().title();
             List<String> names =
                     all.stream().map(d -> d.getMetadata().getName()).toList();
             problems.bad(
                     "--app",
                     app,
-                    "does not match any Deployment that " + manifests + " defines in namespace " + namespace
-                            + NameSuggestions.hint(app, names)
+                    "does not match any " + kind + " that " + manifests + " defines in namespace " + namespace
+                            + NameSuggestions.hint(name.name(), names)
                             + (names.isEmpty()
-                                    ? ". No Deployments were found"
-                                    : ". Deployments found: " + String.join(", ", names)));
+                                    ? ". No " + kind + "s were found"
+                                    : ". " + kind + "s found: " + String.join(", ", names)));
         }
-        return found.map(d -> Objects.requireNonNullElse(d.getSpec().getReplicas(), 1));
+        return found.map(WorkloadFields::replicas);
     }
 }

@@ -9,6 +9,7 @@ import io.jenkins.plugins.greyrelease.cli.option.Consoles;
 import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
 import io.jenkins.plugins.greyrelease.cli.option.ResumeHint;
 import io.jenkins.plugins.greyrelease.kube.KubeException;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadKind;
 import io.jenkins.plugins.greyrelease.release.Release.Command;
 import io.jenkins.plugins.greyrelease.release.remote.ReleasesInProgress;
 import io.jenkins.plugins.greyrelease.release.remote.RemoteCommand;
@@ -76,8 +77,8 @@ abstract class ReleaseCommand extends FleetCommand {
         check().verify(Consoles.isInteractive());
         String appName = app.qualifiedName();
         try (LiveSession session = LiveSession.open(clusters, err())) {
-            ReleasesInProgress releases = LiveSession.await(
-                    ReleasesInProgress.find(session.fleet(), app.namespace(), app.name(), session.scheduler()));
+            ReleasesInProgress releases = LiveSession.await(ReleasesInProgress.find(
+                    session.fleet(), app.namespace(), app.name(), app.kind(), session.scheduler()));
             releases.unreachable()
                     .forEach(each -> err().println("grey: skipping an unreachable cluster: " + each.getMessage()));
             if (releases.locked().isEmpty()
@@ -122,7 +123,10 @@ abstract class ReleaseCommand extends FleetCommand {
         }
         err().println(
                         releases.others().isEmpty()
-                                ? "grey: Deployment " + appName + " does not exist in any cluster"
+                                ? "grey: "
+                                        + app.kind()
+                                                .orElse(WorkloadKind.DEPLOYMENT)
+                                                .title() + " " + app.key().describe() + " does not exist in any cluster"
                                         + SimilarApp.suggestion(session, app.key())
                                 : "grey: no release of " + appName + " is in progress in "
                                         + String.join(", ", releases.others())

@@ -125,7 +125,7 @@ final class ReleaseTakeover {
     /** Builds a minimal release specification. A rollback reads everything else from the clusters. */
     private ReleaseSpec rollbackSpec() {
         Map<String, Object> given = Map.of(
-                "app", command.app().name(),
+                "app", currentReleases.locked().get(0).kind().app(command.app().name()),
                 "namespace", command.app().namespace());
         return RollbackArgs.from(given).spec(session.fleet().names());
     }

@@ -73,7 +73,7 @@ final class RunCommand extends BaseCommand {
         }
         file.verify();
         TextFiles.mustBeWritable(report);
-        return file.given() ? pipeline() : release();
+        return file.given() ? pipeline() : release.app().withKind(this::release);
     }
 
     private int pipeline() throws IOException {

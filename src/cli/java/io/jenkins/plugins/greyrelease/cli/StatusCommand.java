@@ -11,6 +11,7 @@ import io.jenkins.plugins.greyrelease.cli.option.OneApp;
 import io.jenkins.plugins.greyrelease.cli.option.PlainOutput;
 import io.jenkins.plugins.greyrelease.cli.option.ResumeHint;
 import io.jenkins.plugins.greyrelease.failover.OpenMove;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadKind;
 import io.jenkins.plugins.greyrelease.release.overview.AppKey;
 import io.jenkins.plugins.greyrelease.release.overview.AppReading;
 import io.jenkins.plugins.greyrelease.release.overview.ClusterProgress;
@@ -71,7 +72,7 @@ final class StatusCommand extends FleetCommand {
     public Integer call() throws IOException {
         Optional<AppKey> only = app.key();
         try (LiveSession session = LiveSession.open(clusters, err());
-                FleetWatch fleet = new FleetWatch(session.fleet(), only, session.scheduler())) {
+                FleetWatch fleet = new FleetWatch(session.fleet(), only, app.kind(), session.scheduler())) {
             CompletableFuture<Void> listed =
                     only.isEmpty() ? listFailovers(session) : CompletableFuture.completedFuture(null);
             List<ClusterReading> first =
@@ -140,7 +141,7 @@ final class StatusCommand extends FleetCommand {
                 .collect(Collectors.groupingBy(ReleaseOverview::key, Collectors.counting()));
         return release -> ResumeHint.resumeAlone(
                 spec,
-                release.key().describe(),
+                release.title(),
                 releases.get(release.key()) == 1 && !clusters.selectsClusters()
                         ? List.of()
                         : release.clusters().stream()
@@ -168,7 +169,8 @@ final class StatusCommand extends FleetCommand {
                                 .map(outage -> outage.reason().isEmpty() ? "no response" : outage.reason())
                                 .orElse(""))
                 .toList();
-        err().println("grey: Deployment " + wanted.describe() + " does not exist in any "
+        err().println("grey: " + app.kind().orElse(WorkloadKind.DEPLOYMENT).title() + " " + wanted.describe()
+                + " does not exist in any "
                 + (unreachable.isEmpty() ? "cluster" : "reachable cluster")
                 + SimilarApp.suggestion(wanted, LiveSession.await(fleet.names())));
         unreachable.forEach(line -> err().println("  " + line));

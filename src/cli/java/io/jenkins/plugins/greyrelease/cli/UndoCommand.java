@@ -24,6 +24,10 @@ record UndoCommand(ReleaseCommand command, String release) {
      * consistent with {@code grey rollback} when no release is in progress.
      */
     int run() throws IOException {
+        return command.app().withKind(this::undo);
+    }
+
+    private int undo() throws IOException {
         ReleaseRequest request = ReleaseRequest.of(StepCatalog.ROLLBACK, arguments());
         try (LiveSession session = LiveSession.open(command.clusters, command.err())) {
             LiveHost host = new LiveHost(
@@ -49,7 +53,7 @@ record UndoCommand(ReleaseCommand command, String release) {
 
     private Map<String, Object> arguments() {
         Map<String, Object> arguments = new LinkedHashMap<>();
-        arguments.put("app", command.app().name());
+        arguments.put("app", command.app().argument());
         arguments.put("namespace", command.app().namespace());
         arguments.put("release", release);
         if (!command.without().isEmpty()) {

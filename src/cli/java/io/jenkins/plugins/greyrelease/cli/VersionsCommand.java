@@ -6,6 +6,7 @@ import io.jenkins.plugins.greyrelease.cli.live.SimilarApp;
 import io.jenkins.plugins.greyrelease.cli.option.Consoles;
 import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
 import io.jenkins.plugins.greyrelease.cli.option.OneApp;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadKind;
 import io.jenkins.plugins.greyrelease.plan.TextTables;
 import io.jenkins.plugins.greyrelease.release.overview.AppKey;
 import io.jenkins.plugins.greyrelease.release.overview.FleetVersions;
@@ -53,8 +54,10 @@ final class VersionsCommand extends FleetCommand {
             FleetVersions fleet = LiveSession.await(FleetVersions.of(session.fleet()));
             Optional<AppKey> only = app.key();
             Set<AppKey> known = fleet.apps().stream().map(AppVersions::key).collect(Collectors.toSet());
-            if (only.isPresent() && !known.contains(only.get())) {
-                err().println("grey: Deployment " + only.get().describe() + " does not exist in any "
+            if (only.isPresent() && fleet.apps().stream().noneMatch(this::isSelected)) {
+                err().println("grey: "
+                        + app.kind().orElse(WorkloadKind.DEPLOYMENT).title() + " "
+                        + only.get().describe() + " does not exist in any "
                         + (fleet.errors().isEmpty() ? "cluster" : "reachable cluster")
                         + SimilarApp.suggestion(only.get(), known));
                 fleet.errors().forEach((cluster, reason) -> err().println(
@@ -62,7 +65,7 @@ final class VersionsCommand extends FleetCommand {
                 return fleet.errors().isEmpty() ? ExitCodes.BAD_INPUT : ExitCodes.OPEN;
             }
             List<AppVersions> apps = fleet.apps().stream()
-                    .filter(each -> only.isEmpty() || only.get().equals(each.key()))
+                    .filter(this::isSelected)
                     .filter(each -> !drift || each.drifts())
                     .toList();
             if (json) {
@@ -83,6 +86,11 @@ final class VersionsCommand extends FleetCommand {
         } catch (InterruptedException e) {
             return ExitCodes.ABORTED;
         }
+    }
+
+    private boolean isSelected(AppVersions versions) {
+        return app.key().map(versions.key()::equals).orElse(true)
+                && app.kind().map(versions.kind()::equals).orElse(true);
     }
 
     private static String summary(FleetVersions fleet) {
@@ -107,7 +115,7 @@ final class VersionsCommand extends FleetCommand {
                     : " (release in progress in " + String.join(", ", version.releasing()) + ")";
             rows.add(List.of(
                     app.drifts() ? "!" : " ",
-                    rows.isEmpty() ? app.key().describe() : "",
+                    rows.isEmpty() ? app.title() : "",
                     ShortImageNames.shortened(version.images()),
                     where + releasing));
         }

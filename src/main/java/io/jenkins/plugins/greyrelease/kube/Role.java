@@ -513,6 +513,17 @@ public record Role(
                     RbacPermission.to("list", Kind.POD, "to report why pods are not ready"),
                     RbacPermission.to("get", Kind.LEASE, "to read the owner of each release")));
 
+    /** Lets the read-only commands see StatefulSets and DaemonSets. Needed in addition to {@link #STATUS}. */
+    public static final Role READ_WORKLOADS = new Role(
+            "grey-read-workloads",
+            "read-workloads.yaml",
+            List.of("status, history and versions of StatefulSets and DaemonSets"),
+            false,
+            List.of(
+                    RbacPermission.to("get list", Kind.STATEFUL_SET, "to find the releases of StatefulSets"),
+                    RbacPermission.to("get list", Kind.DAEMON_SET, "to find the releases of DaemonSets"),
+                    RbacPermission.to("list", Kind.CONTROLLER_REVISION, "to distinguish new pods from old pods")));
+
     /** All roles. The first is the role that every user needs. Add new roles here. */
     public static final List<Role> ALL = List.of(
             RELEASE,
@@ -546,7 +557,8 @@ public record Role(
             AUTOSCALE,
             EVENTS,
             IMAGE_BUILDS,
-            STATUS);
+            STATUS,
+            READ_WORKLOADS);
 
     public Role {
         steps = List.copyOf(steps);

@@ -5,9 +5,13 @@ import io.jenkins.plugins.greyrelease.kube.fleet.ClusterSelection;
 import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
 import io.jenkins.plugins.greyrelease.manifest.WorkloadKind;
+import io.jenkins.plugins.greyrelease.release.state.WorkloadLookup;
+import io.jenkins.plugins.greyrelease.runtime.Futures;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /** Selects the target clusters of a step. */
 public final class ClusterChoice {
@@ -21,12 +25,30 @@ public final class ClusterChoice {
      */
     public static CompletableFuture<List<FleetMember>> running(
             Fleet fleet, List<String> requested, String namespace, String app) {
-        return running(fleet, requested, namespace, new AppName(WorkloadKind.DEPLOYMENT, app));
+        return running(
+                fleet,
+                requested,
+                namespace,
+                new AppName(WorkloadKind.DEPLOYMENT, app),
+                found -> new RefusedException(namespace + "/" + app + " is a " + found.title()
+                        + ", but this step supports only Deployments"));
     }
 
-    /** Like {@link #running(Fleet, List, String, String)}, for a workload of any kind. */
+    /**
+     * Like {@link #running(Fleet, List, String, String)}, for a workload of any kind. The future fails with an {@link
+     * OtherKindException} if only another kind has the name.
+     */
     public static CompletableFuture<List<FleetMember>> running(
             Fleet fleet, List<String> requested, String namespace, AppName app) {
+        return running(fleet, requested, namespace, app, found -> new OtherKindException(namespace, app, found));
+    }
+
+    private static CompletableFuture<List<FleetMember>> running(
+            Fleet fleet,
+            List<String> requested,
+            String namespace,
+            AppName app,
+            Function<WorkloadKind, RefusedException> ifOtherKind) {
         List<FleetMember> selected = fleet.select(requested);
         if (!requested.isEmpty()) {
             return CompletableFuture.completedFuture(selected);
@@ -40,17 +62,33 @@ public final class ClusterChoice {
                 return list;
             });
         }
-        return members.thenApply(list -> {
+        return members.thenCompose(list -> {
             if (selected.isEmpty()) {
                 throw new RefusedException(ClusterSelection.NO_CLUSTERS);
             }
-            if (list.stream().allMatch(member -> fleet.hidden().contains(member.name()))) {
-                throw new UnknownAppException(app.kind().title() + " " + namespace + "/" + app.name()
-                        + " does not exist in any cluster of the fleet " + fleet.visibleNames()
-                        + ". Check the app name and the namespace");
+            if (list.stream().anyMatch(member -> !fleet.hidden().contains(member.name()))) {
+                return CompletableFuture.completedFuture(requireVisible(fleet, list));
             }
-            return requireVisible(fleet, list);
+            return otherKind(fleet, selected, namespace, app).thenApply(other -> {
+                throw other.map(ifOtherKind)
+                        .orElseGet(() -> new UnknownAppException(app.kind().title() + " " + namespace + "/" + app.name()
+                                + " does not exist in any cluster of the fleet " + fleet.visibleNames()
+                                + ". Check the app name and the namespace"));
+            });
         });
+    }
+
+    /** Returns the kind of another workload that has the app's name. Clusters that cannot be read are ignored. */
+    public static CompletableFuture<Optional<WorkloadKind>> otherKind(
+            Fleet fleet, List<FleetMember> members, String namespace, AppName app) {
+        return Futures.all(members.stream()
+                        .filter(member ->
+                                member.allows(namespace) && !fleet.hidden().contains(member.name()))
+                        .map(member -> WorkloadLookup.ofOtherKind(member.cluster(), namespace, app.name(), app.kind())
+                                .exceptionally(failure -> Optional.empty()))
+                        .toList())
+                .thenApply(all ->
+                        all.stream().flatMap(Optional::stream).findFirst().flatMap(WorkloadKind::of));
     }
 
     /**

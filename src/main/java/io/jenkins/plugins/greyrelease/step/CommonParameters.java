@@ -9,7 +9,13 @@ public final class CommonParameters {
     public static final Parameter<String> APP = Parameter.text("app", "Application")
             .required()
             .help("Name of the Deployment.")
-            .matching(NamePatterns.NAME, NamePatterns.NAME_ALLOWED);
+            .check(
+                    text -> !AppName.of(text).kind().updatesInPlace(),
+                    "must be a Deployment, because this step does not support StatefulSets or DaemonSets")
+            .check(
+                    text -> AppName.of(text).kind().updatesInPlace()
+                            || NamePatterns.NAME.matcher(text).matches(),
+                    NamePatterns.NAME_ALLOWED);
     public static final Parameter<String> NAMESPACE = Parameter.text("namespace", "Namespace")
             .byDefault("default")
             .help("Namespace of the Deployment. The same namespace is used in every cluster.")

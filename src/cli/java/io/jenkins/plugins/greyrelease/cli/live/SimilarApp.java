@@ -1,9 +1,13 @@
 package io.jenkins.plugins.greyrelease.cli.live;
 
+import io.jenkins.plugins.greyrelease.manifest.WorkloadKind;
 import io.jenkins.plugins.greyrelease.release.overview.AppKey;
 import io.jenkins.plugins.greyrelease.release.overview.FleetWatch;
+import io.jenkins.plugins.greyrelease.runtime.Causes;
 import io.jenkins.plugins.greyrelease.runtime.NameSuggestions;
+import io.jenkins.plugins.greyrelease.step.AppName;
 import io.jenkins.plugins.greyrelease.step.ClusterChoice;
+import io.jenkins.plugins.greyrelease.step.OtherKindException;
 import io.jenkins.plugins.greyrelease.step.RefusedException;
 import io.jenkins.plugins.greyrelease.step.UnknownAppException;
 import java.util.Comparator;
@@ -31,6 +35,9 @@ public final class SimilarApp {
             if (e.getCause() instanceof UnknownAppException unknown) {
                 throw new RefusedException(unknown.getMessage() + suggestion(session, wanted));
             }
+            if (e.getCause() instanceof OtherKindException other) {
+                throw other;
+            }
             throw e;
         }
     }
@@ -39,10 +46,17 @@ public final class SimilarApp {
      * Verifies that the app exists in at least one cluster, so that a misspelled name causes an error instead of an
      * empty listing.
      *
-     * @throws RefusedException only if every cluster reports that the Deployment does not exist
+     * @throws RefusedException only if every cluster reports that no workload has the name
      */
     public static void requireKnown(LiveSession session, AppKey wanted) throws InterruptedException {
-        await(session, wanted, ClusterChoice.running(session.fleet(), List.of(), wanted.namespace(), wanted.app()));
+        AppName app = new AppName(WorkloadKind.DEPLOYMENT, wanted.app());
+        await(
+                session,
+                wanted,
+                ClusterChoice.running(session.fleet(), List.of(), wanted.namespace(), app)
+                        .exceptionallyCompose(failure -> Causes.of(failure) instanceof OtherKindException
+                                ? CompletableFuture.completedFuture(List.of())
+                                : CompletableFuture.failedFuture(failure)));
     }
 
     /**

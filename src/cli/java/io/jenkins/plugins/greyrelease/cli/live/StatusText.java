@@ -127,8 +127,8 @@ public final class StatusText {
                 .sorted(Comparator.comparing(release -> release.waiting().reason()))
                 .forEach(release -> {
                     long done = release.count(Stage.NEW) + release.count(Stage.OLD);
-                    lines.add(release.key().describe() + "  " + ShortImageNames.change(release.from(), release.to())
-                            + "  " + done + "/" + release.clusters().size() + " clusters");
+                    lines.add(release.title() + "  " + ShortImageNames.change(release.from(), release.to()) + "  "
+                            + done + "/" + release.clusters().size() + " clusters");
                     lines.add("  " + timed(release.waiting()));
                 });
         lines.addAll(failovers);
@@ -171,7 +171,7 @@ public final class StatusText {
     }
 
     private void release(ReleaseOverview release) {
-        lines.add(release.key().describe() + "  " + ShortImageNames.change(release.from(), release.to()));
+        lines.add(release.title() + "  " + ShortImageNames.change(release.from(), release.to()));
         Waiting waiting = release.waiting();
         lines.add("  " + timed(waiting));
         if (waiting.reason() == Waiting.Reason.DRIVER) {
@@ -195,7 +195,7 @@ public final class StatusText {
         lines.add("");
     }
 
-    /** Returns the line that names the other Deployments of a release, if it has any. */
+    /** Returns the line that names the other workloads of a release, if it has any. */
     public static Optional<String> workloads(List<String> names) {
         return names.isEmpty()
                 ? Optional.empty()

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.cli.option;
 
+import io.jenkins.plugins.greyrelease.manifest.WorkloadKind;
 import io.jenkins.plugins.greyrelease.release.overview.AppKey;
 import java.util.Optional;
 import picocli.CommandLine.Mixin;
@@ -27,13 +28,22 @@ public final class OneApp {
 
     /** Returns the app, or empty for all apps. */
     public Optional<AppKey> key() {
+        return parsed().map(AppOption.Parsed::key);
+    }
+
+    /** Returns the kind of the app's workload, if the user has specified it. */
+    public Optional<WorkloadKind> kind() {
+        return parsed().flatMap(AppOption.Parsed::kind);
+    }
+
+    private Optional<AppOption.Parsed> parsed() {
         if (name != null && option.given()) {
             throw new ParameterException(
                     spec.commandLine(),
                     "the app is specified twice, as '" + name + "' and with --app. Remove one of them");
         }
         return option.given()
-                ? Optional.of(option.key())
-                : Optional.ofNullable(name).map(text -> AppOption.key(spec, text));
+                ? Optional.of(option.parsed())
+                : Optional.ofNullable(name).map(text -> AppOption.parse(spec, "", text));
     }
 }

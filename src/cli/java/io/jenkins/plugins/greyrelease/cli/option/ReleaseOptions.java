@@ -127,7 +127,7 @@ public final class ReleaseOptions {
     /** Returns the specified options as arguments of the step. */
     public Map<String, Object> arguments(StepSpec step, List<String> clusters) {
         Map<String, Object> arguments = new LinkedHashMap<>();
-        arguments.put("app", app.name());
+        arguments.put("app", app.argument());
         arguments.put("namespace", app.namespace());
         // The session's fleet has only the selected clusters. The step skips those without the app, unless it installs.
         if (!clusters.isEmpty() && Boolean.parseBoolean(String.valueOf(given("install")))) {

@@ -16,6 +16,7 @@ import io.jenkins.plugins.greyrelease.pipeline.spi.StepRegistry;
 import io.jenkins.plugins.greyrelease.pipeline.spi.UsageError;
 import io.jenkins.plugins.greyrelease.plan.BadArgumentsException;
 import io.jenkins.plugins.greyrelease.simulator.VirtualTime;
+import io.jenkins.plugins.greyrelease.step.AppName;
 import io.jenkins.plugins.greyrelease.step.RefusedException;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.approval.ManualApprovalArgs;
@@ -144,7 +145,7 @@ final class DryRun {
         Object cluster =
                 given.get("clusters") instanceof List<?> names && !names.isEmpty() ? names.get(0) : "not known yet";
         return Map.of(
-                "GREY_APP", String.valueOf(given.get("app")),
+                "GREY_APP", AppName.of(String.valueOf(given.get("app"))).name(),
                 "GREY_NAMESPACE", String.valueOf(given.getOrDefault("namespace", "default")),
                 "GREY_BATCH", "1",
                 "GREY_CLUSTER", cluster.toString(),

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.pipeline.check;
 
+import io.jenkins.plugins.greyrelease.step.AppName;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.capacity.CapacityAdviceArgs;
 import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
@@ -124,7 +125,8 @@ public final class ReleaseCalls {
 
         private void collect(StepSpec step, MethodCallExpression call) {
             if (ReleaseRequest.isNew(step)) {
-                calls.add(new Call(namespace(call), literal(call, "app")));
+                calls.add(new Call(namespace(call), literal(call, "app").map(app -> AppName.of(app)
+                        .name())));
             } else if (step == CapacityAdviceArgs.SPEC || step == RackSpreadArgs.SPEC) {
                 // These steps release the app that their 'apply' argument specifies. The argument can include a
                 // namespace.

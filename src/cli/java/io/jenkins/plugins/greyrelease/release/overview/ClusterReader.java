@@ -12,12 +12,14 @@ import io.jenkins.plugins.greyrelease.kube.KubeException.Reason;
 import io.jenkins.plugins.greyrelease.kube.Selector;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
 import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadKind;
 import io.jenkins.plugins.greyrelease.release.cluster.LeaseKeeper;
 import io.jenkins.plugins.greyrelease.release.snapshot.PodDiagnosis;
 import io.jenkins.plugins.greyrelease.release.snapshot.PodState;
 import io.jenkins.plugins.greyrelease.release.state.AppRecord;
 import io.jenkins.plugins.greyrelease.release.state.KubeCalls;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
+import io.jenkins.plugins.greyrelease.release.state.WorkloadLookup;
 import io.jenkins.plugins.greyrelease.release.state.WorkloadRevision;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.release.workload.registry.WorkloadStrategies;
@@ -32,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -42,7 +45,7 @@ import java.util.stream.Stream;
  * being renewed, regardless of clock skew. Thread-safe.
  */
 final class ClusterReader {
-    private static final Kind<HasMetadata> KIND = WorkloadStrategies.DEFAULT.kind();
+
     private static final LabelSelector RELEASED = new LabelSelectorBuilder()
             .addNewMatchExpression()
             .withKey(ReleaseLabels.RELEASE)
@@ -60,6 +63,7 @@ final class ClusterReader {
     private final FleetMember member;
     private final Cluster cluster;
     private final Scheduler scheduler;
+    private final OptionalReads optional;
     private final Map<AppKey, LeaseObservation> leases = new ConcurrentHashMap<>();
 
     /**
@@ -75,6 +79,7 @@ final class ClusterReader {
         this.member = member;
         this.cluster = member.cluster();
         this.scheduler = scheduler;
+        this.optional = new OptionalReads(scheduler::elapsed);
     }
 
     String name() {
@@ -82,30 +87,43 @@ final class ClusterReader {
     }
 
     /** Reads one app, and the app whose release has locked it, if any. Returns an empty list if it does not exist. */
-    CompletableFuture<List<AppReading>> app(AppKey key) {
-        return single(key).thenCompose(found -> {
+    CompletableFuture<List<AppReading>> app(AppKey key, Optional<WorkloadKind> kind) {
+        return single(key, kind).thenCompose(found -> {
             String leader = found.isEmpty() ? "" : Workloads.label(found.get(0).stable(), ReleaseLabels.LEADER);
             return leader.isEmpty()
                     ? CompletableFuture.completedFuture(found)
-                    : single(new AppKey(key.namespace(), leader)).thenApply(leaders -> Stream.concat(
-                                    found.stream(), leaders.stream().filter(found.get(0)::follows))
-                            .toList());
+                    : single(new AppKey(key.namespace(), leader), Optional.empty())
+                            .thenApply(leaders -> Stream.concat(
+                                            found.stream(), leaders.stream().filter(found.get(0)::follows))
+                                    .toList());
         });
     }
 
-    private CompletableFuture<List<AppReading>> single(AppKey key) {
+    private CompletableFuture<List<AppReading>> single(AppKey key, Optional<WorkloadKind> kind) {
         if (!member.allows(key.namespace())) {
             return CompletableFuture.completedFuture(List.of());
         }
-        return find(KIND, key.namespace(), key.app()).thenCompose(found -> {
-            String release = found.map(each -> Workloads.label(each, ReleaseLabels.RELEASE))
+        return workload(key, kind).thenCompose(found -> {
+            String release = found.filter(each -> !HeldOrigin.isLockedInPlace(each))
+                    .map(each -> Workloads.label(each, ReleaseLabels.RELEASE))
                     .orElse("");
             CompletableFuture<Optional<HasMetadata>> canary = release.isEmpty()
                     ? CompletableFuture.completedFuture(Optional.empty())
-                    : find(KIND, key.namespace(), canary(found.get(), release));
+                    : find(WorkloadKind.DEPLOYMENT.kind(), key.namespace(), canary(found.get(), release));
             return canary.thenCompose(second -> Futures.all(
                     found.stream().map(stable -> reading(stable, second)).toList()));
         });
+    }
+
+    /** Like {@link WorkloadLookup#find}, but suitable for polling. */
+    private CompletableFuture<Optional<HasMetadata>> workload(AppKey key, Optional<WorkloadKind> kind) {
+        return find(kind.orElse(WorkloadKind.DEPLOYMENT).kind(), key.namespace(), key.app())
+                .thenCompose(found -> found.isPresent() || kind.isPresent()
+                        ? CompletableFuture.completedFuture(found)
+                        : optional.read(List.of(key), () -> WorkloadLookup.ofOtherKind(
+                                                cluster, key.namespace(), key.app(), WorkloadKind.DEPLOYMENT)
+                                        .thenApply(other -> other.stream().toList()))
+                                .thenApply(others -> others.stream().findFirst()));
     }
 
     /**
@@ -113,7 +131,7 @@ final class ClusterReader {
      * are searched. Otherwise, all namespaces are searched.
      */
     CompletableFuture<List<AppReading>> inProgress() {
-        return FleetResponses.list(member, KIND, RELEASED)
+        return FleetResponses.workloads(member, RELEASED, optional)
                 .thenCompose(all -> Futures.all(all.stream()
                         .filter(each -> !Workloads.isCanary(each))
                         .map(stable -> reading(stable, canary(stable, all)))
@@ -130,7 +148,7 @@ final class ClusterReader {
 
     /** Lists all apps, for suggestions after a mistyped name. */
     CompletableFuture<List<AppKey>> names() {
-        return FleetResponses.list(member, KIND, Selector.EVERYTHING)
+        return FleetResponses.workloads(member, Selector.EVERYTHING, optional)
                 .thenApply(all -> all.stream().map(AppKey::of).toList());
     }
 
@@ -141,6 +159,7 @@ final class ClusterReader {
     private static Optional<HasMetadata> canary(HasMetadata stable, List<HasMetadata> all) {
         String name = canary(stable, Workloads.label(stable, ReleaseLabels.RELEASE));
         return all.stream()
+                .filter(each -> !HeldOrigin.isLockedInPlace(stable) && !HeldOrigin.isLockedInPlace(each))
                 .filter(each -> each.getMetadata().getName().equals(name))
                 .filter(each -> Objects.equals(
                         each.getMetadata().getNamespace(), stable.getMetadata().getNamespace()))
@@ -150,14 +169,49 @@ final class ClusterReader {
     private CompletableFuture<AppReading> reading(HasMetadata stable, Optional<HasMetadata> canary) {
         AppKey key = AppKey.of(stable);
         CompletableFuture<AppRecord> record = record(key);
-        CompletableFuture<List<FailingPod>> failing = failing(stable, canary);
-        CompletableFuture<Optional<WorkloadRevision>> origin = orIfForbidden(
-                HeldOrigin.of(cluster, stable), () -> CompletableFuture.completedFuture(Optional.empty()));
         CompletableFuture<ReleaseOwner> owner = find(Kind.LEASE, key.namespace(), ReleaseLabels.objectName(key.app()))
                 .thenApply(lease -> lease.map(each -> owner(key, each)).orElse(ReleaseOwner.NONE));
-        return CompletableFuture.allOf(owner, record, failing, origin)
-                .thenApply(all ->
-                        new AppReading(stable, canary, owner.join(), record.join(), failing.join(), origin.join()));
+        CompletableFuture<PodReading> pods =
+                HeldOrigin.isLockedInPlace(stable) ? inPlace(stable) : withCanary(stable, canary);
+        return CompletableFuture.allOf(owner, record, pods)
+                .thenApply(all -> new AppReading(
+                        stable,
+                        canary,
+                        owner.join(),
+                        record.join(),
+                        pods.join().failing(),
+                        pods.join().origin(),
+                        pods.join().inPlace()));
+    }
+
+    /** The parts of an {@link AppReading} that come from pods and revisions. */
+    private record PodReading(
+            List<FailingPod> failing, Optional<WorkloadRevision> origin, Optional<InPlaceProgress> inPlace) {}
+
+    private CompletableFuture<PodReading> withCanary(HasMetadata stable, Optional<HasMetadata> canary) {
+        return failing(stable, canary)
+                .thenCombine(
+                        orIfForbidden(
+                                HeldOrigin.of(cluster, stable),
+                                () -> CompletableFuture.completedFuture(Optional.empty())),
+                        (failing, origin) -> new PodReading(failing, origin, Optional.empty()));
+    }
+
+    private CompletableFuture<PodReading> inPlace(HasMetadata workload) {
+        String namespace = workload.getMetadata().getNamespace();
+        return orIfForbidden(
+                cluster.list(Kind.POD, namespace, WorkloadFields.selector(workload))
+                        .thenCombine(
+                                WorkloadStrategies.ALL.of(workload).revisions(cluster, namespace),
+                                (pods, revisions) -> {
+                                    InPlaceProgress progress = InPlaceProgress.of(workload, revisions, pods.items());
+                                    return new PodReading(
+                                            failing(pods.items(), pod -> progress.newNames()
+                                                    .contains(pod.getMetadata().getName())),
+                                            HeldOrigin.among(revisions, workload),
+                                            Optional.of(progress));
+                                }),
+                () -> CompletableFuture.completedFuture(new PodReading(List.of(), Optional.empty(), Optional.empty())));
     }
 
     private ReleaseOwner owner(AppKey key, Lease lease) {
@@ -205,15 +259,18 @@ final class ClusterReader {
         }
         return orIfForbidden(
                 cluster.list(Kind.POD, stable.getMetadata().getNamespace(), WorkloadFields.selector(stable))
-                        .thenApply(pods -> pods.items().stream()
-                                .filter(pod -> PodState.active(pod) && !PodState.ready(pod))
-                                .flatMap(pod -> PodDiagnosis.failing(pod, scheduler.now())
-                                        .map(reason ->
-                                                new FailingPod(pod.getMetadata().getName(), isOf(canary, pod), reason))
-                                        .stream())
-                                .limit(MAX_FAILING_PODS)
-                                .toList()),
+                        .thenApply(pods -> failing(pods.items(), pod -> isOf(canary, pod))),
                 () -> CompletableFuture.completedFuture(List.of()));
+    }
+
+    private List<FailingPod> failing(List<Pod> pods, Predicate<Pod> isNew) {
+        return pods.stream()
+                .filter(pod -> PodState.active(pod) && !PodState.ready(pod))
+                .flatMap(pod -> PodDiagnosis.failing(pod, scheduler.now())
+                        .map(reason -> new FailingPod(pod.getMetadata().getName(), isNew.test(pod), reason))
+                        .stream())
+                .limit(MAX_FAILING_PODS)
+                .toList();
     }
 
     private static boolean isOf(Optional<HasMetadata> canary, Pod pod) {

@@ -3,6 +3,7 @@ package io.jenkins.plugins.greyrelease.release.overview;
 import io.jenkins.plugins.greyrelease.kube.KubeException;
 import io.jenkins.plugins.greyrelease.kube.KubeException.Reason;
 import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadKind;
 import io.jenkins.plugins.greyrelease.release.overview.ClusterReading.Outage;
 import io.jenkins.plugins.greyrelease.release.state.AppRecord;
 import io.jenkins.plugins.greyrelease.release.state.KubeCalls;
@@ -32,6 +33,7 @@ public final class FleetWatch implements AutoCloseable {
 
     private final List<Loop> loops;
     private final Optional<AppKey> only;
+    private final Optional<WorkloadKind> kind;
     private final Scheduler scheduler;
     private boolean closed;
 
@@ -40,7 +42,13 @@ public final class FleetWatch implements AutoCloseable {
      *     being released are read
      */
     public FleetWatch(Fleet fleet, Optional<AppKey> only, Scheduler scheduler) {
+        this(fleet, only, Optional.empty(), scheduler);
+    }
+
+    /** @param kind the kind of the workload of {@code only}; if empty, the workload is found by its name */
+    public FleetWatch(Fleet fleet, Optional<AppKey> only, Optional<WorkloadKind> kind, Scheduler scheduler) {
         this.only = only;
+        this.kind = kind;
         this.scheduler = scheduler;
         this.loops = fleet.members().stream()
                 .map(member -> new Loop(new ClusterReader(member, scheduler)))
@@ -128,10 +136,12 @@ public final class FleetWatch implements AutoCloseable {
             synchronized (this) {
                 requestedAt = requestedAt.or(() -> Optional.of(scheduler.now()));
             }
-            return only.map(reader::app).orElseGet(reader::inProgress).handle((found, failed) -> {
-                settle(found, failed);
-                return null;
-            });
+            return only.map(key -> reader.app(key, kind))
+                    .orElseGet(reader::inProgress)
+                    .handle((found, failed) -> {
+                        settle(found, failed);
+                        return null;
+                    });
         }
 
         private synchronized void settle(List<AppReading> found, Throwable failed) {
@@ -142,7 +152,7 @@ public final class FleetWatch implements AutoCloseable {
                 requestedAt = Optional.empty();
                 return;
             }
-            KubeException cause = KubeCalls.cause(reader.name(), "read Deployments", failed);
+            KubeException cause = KubeCalls.cause(reader.name(), "read workloads", failed);
             Instant since = failure.map(Outage::since).or(() -> requestedAt).orElseGet(scheduler::now);
             // Keep the start time of the first failed request, so that further timeouts do not reset the duration of
             // the outage.

@@ -71,6 +71,7 @@ public final class HistoryJson {
             ObjectNode one = all.addObject();
             one.put("namespace", app.key().namespace())
                     .put("app", app.key().app())
+                    .put("kind", app.kind().title())
                     .put("drift", app.drifts());
             ArrayNode versions = one.putArray("versions");
             for (FleetVersions.Version version : app.versions()) {

@@ -41,6 +41,7 @@ public final class OverviewJson {
         node.put("release", release.release());
         node.put("namespace", release.key().namespace());
         node.put("app", release.key().app());
+        node.put("kind", release.kind().title());
         release.from().forEach(node.putArray("from")::add);
         release.to().forEach(node.putArray("to")::add);
         release.workloads().forEach(node.putArray("workloads")::add);
@@ -74,7 +75,9 @@ public final class OverviewJson {
     }
 
     private static void idle(ObjectNode node, AppReading app) {
-        node.put("namespace", app.key().namespace()).put("app", app.key().app());
+        node.put("namespace", app.key().namespace())
+                .put("app", app.key().app())
+                .put("kind", app.kind().title());
         PodImages.of(WorkloadFields.template(app.stable())).forEach(node.putArray("images")::add);
         node.put("wanted", Workloads.replicas(app.stable())).put("ready", WorkloadFields.readyReplicas(app.stable()));
     }

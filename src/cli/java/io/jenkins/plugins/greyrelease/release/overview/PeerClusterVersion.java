@@ -4,8 +4,8 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
 import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadKind;
 import io.jenkins.plugins.greyrelease.release.PodImages;
-import io.jenkins.plugins.greyrelease.release.workload.registry.WorkloadStrategies;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,14 +28,14 @@ public record PeerClusterVersion(Optional<String> image, String description) {
      * {@link io.jenkins.plugins.greyrelease.kube.KubeException} if a cluster cannot be read.
      */
     public static CompletableFuture<PeerClusterVersion> of(
-            Fleet fleet, List<String> clusters, String namespace, String app) {
+            Fleet fleet, List<String> clusters, String namespace, String app, WorkloadKind kind) {
         Map<String, CompletableFuture<HasMetadata>> requests = new LinkedHashMap<>();
         for (String name : clusters) {
             fleet.member(name)
                     .map(FleetMember::cluster)
                     .ifPresent(cluster -> requests.put(
                             name,
-                            cluster.get(WorkloadStrategies.DEFAULT.kind(), namespace, app)
+                            cluster.get(kind.kind(), namespace, app)
                                     .thenCompose(found -> HeldOrigin.asRunning(cluster, found))));
         }
         return CompletableFuture.allOf(requests.values().toArray(new CompletableFuture<?>[0]))

@@ -1,7 +1,9 @@
 package io.jenkins.plugins.greyrelease.jenkins.config;
 
+import io.jenkins.plugins.greyrelease.step.AppName;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
+import io.jenkins.plugins.greyrelease.step.image.BuildImageArgs;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -22,7 +24,9 @@ final class ArgumentDefaults {
             Object value = defaults.get(name);
             boolean batchesOfRollback = name.equals("batches") && !step.name().equals(StepCatalog.CANARY_BATCH.name());
             if (value != null && !batchesOfRollback) {
-                all.put(name, value);
+                // The app of buildImage is part of a repository name.
+                boolean isImageName = name.equals("app") && step.equals(BuildImageArgs.SPEC);
+                all.put(name, isImageName ? AppName.of(value.toString()).name() : value);
             }
         }
         given.forEach((name, value) -> {

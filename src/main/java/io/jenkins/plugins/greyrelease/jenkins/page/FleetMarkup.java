@@ -159,7 +159,7 @@ final class FleetMarkup {
 
     private static ContainerTag<?> version(AppVersions app, Version version) {
         return tr(
-                td(app.key().describe()).attr("role", "rowheader").attr("translate", "no"),
+                td(app.title()).attr("role", "rowheader").attr("translate", "no"),
                 td(code(String.join(", ", version.images())))
                         .with(iff(
                                 app.drifts(),

@@ -74,6 +74,7 @@ record FleetSnapshot(
     private static AppVersions only(AppVersions app, Set<String> clusters) {
         return new AppVersions(
                 app.key(),
+                app.kind(),
                 app.versions().stream()
                         .map(each -> new Version(
                                 each.images(), retain(each.clusters(), clusters), retain(each.releasing(), clusters)))

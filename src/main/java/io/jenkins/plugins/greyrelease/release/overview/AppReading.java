@@ -2,6 +2,7 @@ package io.jenkins.plugins.greyrelease.release.overview;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadKind;
 import io.jenkins.plugins.greyrelease.release.PodImages;
 import io.jenkins.plugins.greyrelease.release.state.AppRecord;
 import io.jenkins.plugins.greyrelease.release.state.RecordedEvent;
@@ -20,6 +21,7 @@ import java.util.Optional;
  * @param record the app's release record in this cluster
  * @param failing the pods that are not ready
  * @param origin the revision of the old pods, if the workload is held
+ * @param inPlace the pods by version, if the workload is a locked StatefulSet or DaemonSet
  */
 public record AppReading(
         HasMetadata stable,
@@ -27,13 +29,23 @@ public record AppReading(
         ReleaseOwner owner,
         AppRecord record,
         List<FailingPod> failing,
-        Optional<WorkloadRevision> origin) {
+        Optional<WorkloadRevision> origin,
+        Optional<InPlaceProgress> inPlace) {
     public AppReading {
         failing = List.copyOf(failing);
     }
 
     public AppKey key() {
         return AppKey.of(stable);
+    }
+
+    public WorkloadKind kind() {
+        return WorkloadKind.of(stable).orElseThrow();
+    }
+
+    /** Returns the batch that has started last, or 0. */
+    int batch() {
+        return Workloads.batch(stable, canary);
     }
 
     /** Returns the ID of the release that has locked the app, or an empty string if there is none. */

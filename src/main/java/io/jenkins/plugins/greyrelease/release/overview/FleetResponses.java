@@ -5,11 +5,15 @@ import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadKind;
+import io.jenkins.plugins.greyrelease.release.state.KubeCalls;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -52,12 +56,35 @@ public record FleetResponses<T>(Map<String, T> answers, Map<String, String> erro
     /** Lists objects in the cluster's configured namespaces, or in all namespaces if none is configured. */
     public static <T extends HasMetadata> CompletableFuture<List<T>> list(
             FleetMember member, Kind<T> kind, LabelSelector selector) {
-        List<String> namespaces = member.spec().namespaces();
-        return Futures.all((namespaces.isEmpty() ? Stream.of((String) null) : namespaces.stream())
+        return Futures.all(namespaces(member)
                         .map(namespace -> member.cluster().list(kind, namespace, selector))
                         .toList())
                 .thenApply(listings -> listings.stream()
                         .flatMap(listing -> listing.items().stream())
                         .toList());
+    }
+
+    /** Returns the cluster's configured namespaces, or null for all namespaces. */
+    private static Stream<String> namespaces(FleetMember member) {
+        List<String> namespaces = member.spec().namespaces();
+        return namespaces.isEmpty() ? Stream.of((String) null) : namespaces.stream();
+    }
+
+    /** Like {@link #list}, for all kinds of workloads. Only the Deployments have to be readable. */
+    static CompletableFuture<List<HasMetadata>> workloads(
+            FleetMember member, LabelSelector selector, OptionalReads optional) {
+        List<CompletableFuture<List<HasMetadata>>> lists = new ArrayList<>();
+        for (WorkloadKind kind : WorkloadKind.values()) {
+            if (kind == WorkloadKind.DEPLOYMENT) {
+                lists.add(list(member, kind.kind(), selector));
+            } else {
+                namespaces(member)
+                        .forEach(namespace -> lists.add(optional.read(
+                                List.of(kind, Objects.toString(namespace, ""), selector),
+                                () -> KubeCalls.listIfServed(member.cluster(), kind.kind(), namespace, selector))));
+            }
+        }
+        return Futures.all(lists)
+                .thenApply(all -> all.stream().flatMap(List::stream).toList());
     }
 }

@@ -5,10 +5,10 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.jenkins.plugins.greyrelease.kube.Selector;
 import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
 import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadKind;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.release.version.ImageKeys;
-import io.jenkins.plugins.greyrelease.release.workload.registry.WorkloadStrategies;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The version of each app in each cluster.
@@ -41,9 +42,14 @@ public record FleetVersions(List<AppVersions> apps, List<String> clusters, Map<S
      *
      * @param versions the app's versions; the version that runs in the most clusters comes first
      */
-    public record AppVersions(AppKey key, List<Version> versions) {
+    public record AppVersions(AppKey key, WorkloadKind kind, List<Version> versions) {
         public AppVersions {
             versions = List.copyOf(versions);
+        }
+
+        /** Returns the app as {@code --app} accepts it. */
+        public String title() {
+            return key.describe(kind);
         }
 
         /** Whether clusters run different versions. */
@@ -70,11 +76,11 @@ public record FleetVersions(List<AppVersions> apps, List<String> clusters, Map<S
 
     /** Queries all clusters. Never fails. */
     public static CompletableFuture<FleetVersions> of(Fleet fleet) {
-        return FleetResponses.all(fleet, member -> FleetResponses.list(
-                                member, WorkloadStrategies.DEFAULT.kind(), Selector.EVERYTHING)
-                        .thenCompose(all -> Futures.all(all.stream()
-                                .map(each -> HeldOrigin.asRunning(member.cluster(), each))
-                                .toList())))
+        return FleetResponses.all(
+                        fleet, member -> FleetResponses.workloads(member, Selector.EVERYTHING, OptionalReads.once())
+                                .thenCompose(all -> Futures.all(all.stream()
+                                        .map(each -> HeldOrigin.asRunning(member.cluster(), each))
+                                        .toList())))
                 .thenApply(responses -> new FleetVersions(
                         apps(responses.answers()),
                         List.copyOf(responses.answers().keySet()),
@@ -82,14 +88,21 @@ public record FleetVersions(List<AppVersions> apps, List<String> clusters, Map<S
     }
 
     private static List<AppVersions> apps(Map<String, List<HasMetadata>> clusters) {
+        return Stream.of(WorkloadKind.values())
+                .flatMap(kind -> apps(kind, clusters).stream())
+                .sorted(Comparator.comparing(AppVersions::key))
+                .toList();
+    }
+
+    private static List<AppVersions> apps(WorkloadKind kind, Map<String, List<HasMetadata>> clusters) {
         Map<AppKey, Map<String, HasMetadata>> apps = new TreeMap<>();
         clusters.forEach((cluster, workloads) -> workloads.stream()
                 .filter(each -> !each.getMetadata().getNamespace().startsWith(SYSTEM_NAMESPACE_PREFIX))
-                .filter(each -> !Workloads.isCanary(each))
+                .filter(each -> kind.kind().type().isInstance(each) && !Workloads.isCanary(each))
                 .forEach(each -> apps.computeIfAbsent(AppKey.of(each), none -> new LinkedHashMap<>())
                         .put(cluster, each)));
         return apps.entrySet().stream()
-                .map(app -> new AppVersions(app.getKey(), versions(app.getValue())))
+                .map(app -> new AppVersions(app.getKey(), kind, versions(app.getValue())))
                 .toList();
     }
 

@@ -2,6 +2,7 @@ package io.jenkins.plugins.greyrelease.release.overview;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadKind;
 import io.jenkins.plugins.greyrelease.release.PodImages;
 import io.jenkins.plugins.greyrelease.release.ReleaseEvent.Kind;
 import io.jenkins.plugins.greyrelease.release.overview.ClusterProgress.Pods;
@@ -35,11 +36,12 @@ import java.util.stream.Stream;
  * @param owner the process that owns the release
  * @param waiting what the release is waiting for
  * @param clusters in release order
- * @param workloads the other Deployments that are released with the app
+ * @param workloads the other workloads that are released with the app
  */
 public record ReleaseOverview(
         String release,
         AppKey key,
+        WorkloadKind kind,
         List<String> from,
         List<String> to,
         Optional<ReleaseOrigin> origin,
@@ -91,6 +93,7 @@ public record ReleaseOverview(
         return new ReleaseOverview(
                 release,
                 first.key(),
+                first.kind(),
                 beginnings.stream()
                         .map(ReleaseStartDetails::from)
                         .filter(images -> !images.isEmpty())
@@ -148,19 +151,28 @@ public record ReleaseOverview(
         // deleted, the stable Deployment's pods are the new pods. Only a held Deployment still has old pods.
         FinishStep step = FinishStep.of(Workloads.label(app.stable(), ReleaseLabels.STEP));
         boolean handsOver = step == FinishStep.HANDOVER || step == FinishStep.DONE;
-        Pods old = handsOver ? app.origin().map(each -> pods(each.object())).orElse(Pods.NONE) : stable;
-        boolean isRecreated = Workloads.isRecreated(app.stable());
+        Pods newPods = canary.orElse(handsOver ? stable : Pods.NONE);
+        Pods oldPods = stable;
+        if (app.kind().updatesInPlace()) {
+            newPods = app.inPlace().map(InPlaceProgress::newPods).orElse(Pods.NONE);
+            oldPods = app.inPlace().map(InPlaceProgress::oldPods).orElse(Pods.NONE);
+        } else if (Workloads.isRecreated(app.stable())) {
+            newPods = stable;
+            oldPods = Pods.NONE;
+        } else if (handsOver) {
+            oldPods = app.origin().map(each -> pods(each.object())).orElse(Pods.NONE);
+        }
         return new ClusterProgress(
                 cluster.cluster(),
                 Stage.UNDER_WAY,
-                Workloads.batch(app.stable(), app.canary()),
+                app.batch(),
                 app.events().stream()
                         .flatMap(event -> ReleaseStartDetails.in(event).stream())
                         .map(ReleaseStartDetails::batches)
                         .findFirst()
                         .orElse(0),
-                canary.orElse(handsOver || isRecreated ? stable : Pods.NONE),
-                isRecreated ? Pods.NONE : old,
+                newPods,
+                oldPods,
                 Optional.of(WaitingFor.in(app)),
                 cluster.outage(),
                 app.failing());
@@ -252,6 +264,11 @@ public record ReleaseOverview(
 
     private static Waiting unreachable(ClusterProgress cluster, Outage outage, Instant now) {
         return new Waiting(Reason.CLUSTER, outage.known(now), cluster.cluster() + " is unreachable");
+    }
+
+    /** Returns the app as {@code --app} accepts it. */
+    public String title() {
+        return key.describe(kind);
     }
 
     /** How many clusters are in this stage. */

@@ -103,7 +103,8 @@ final class WaitingFor {
             return new Waiting(Reason.ROLLBACK, since(Kind.ROLLING_BACK), "rolling back" + reason);
         }
         if (phase == ReleasePhase.PROMOTE) {
-            boolean started = FinishStep.of(Workloads.label(stable, ReleaseLabels.STEP)) != FinishStep.NONE;
+            boolean started = !app.kind().updatesInPlace()
+                    && FinishStep.of(Workloads.label(stable, ReleaseLabels.STEP)) != FinishStep.NONE;
             return started
                     ? new Waiting(
                             Reason.HANDOVER,
@@ -115,12 +116,16 @@ final class WaitingFor {
     }
 
     private Waiting forward() {
-        int batch = Workloads.batch(app.stable(), app.canary());
+        int batch = app.batch();
         if (batch == 0
                 && HoldState.of(app.stable()) != HoldState.NONE
                 && last(Kind.CLUSTER_STARTED).isPresent()) {
             return new Waiting(
-                    Reason.PODS, since(Kind.CLUSTER_STARTED), "applying the new version to the paused Deployments");
+                    Reason.PODS,
+                    since(Kind.CLUSTER_STARTED),
+                    app.kind().updatesInPlace()
+                            ? "applying the new version to the held workloads"
+                            : "applying the new version to the paused Deployments");
         }
         if (batch == 0) {
             return new Waiting(Reason.TURN, Optional.empty(), "locked, waiting for the release to reach this cluster");

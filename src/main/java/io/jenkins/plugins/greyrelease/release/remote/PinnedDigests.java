@@ -7,11 +7,11 @@ import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
 import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
 import io.jenkins.plugins.greyrelease.release.PodImages;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
+import io.jenkins.plugins.greyrelease.release.state.KubeCalls;
 import io.jenkins.plugins.greyrelease.release.state.PlanBinding;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseRecord;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
-import io.jenkins.plugins.greyrelease.release.workload.registry.WorkloadStrategies;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,8 +79,7 @@ public final class PinnedDigests {
 
     private static CompletableFuture<ClusterData> read(Cluster cluster, ReleaseSpec requested) {
         String namespace = requested.namespace();
-        return WorkloadStrategies.DEFAULT
-                .find(cluster, namespace, requested.app())
+        return KubeCalls.find(cluster, requested.kind(), namespace, requested.app())
                 .thenCompose(stable -> stable.isEmpty()
                         ? CompletableFuture.completedFuture(ClusterData.NOTHING)
                         : read(cluster, requested, stable.get()))
@@ -96,14 +95,16 @@ public final class PinnedDigests {
             return CompletableFuture.completedFuture(new ClusterData("", images));
         }
         String plan = Workloads.label(stable, ReleaseLabels.PLAN);
-        return WorkloadStrategies.DEFAULT
-                .find(cluster, requested.namespace(), requested.app() + "-" + release)
-                .thenCombine(
-                        ReleaseRecord.request(cluster, requested.namespace(), requested.app(), plan),
-                        (canary, request) -> {
-                            canary.ifPresent(each -> images.add(0, PodImages.of(WorkloadFields.template(each))));
-                            request.ifPresent(each -> images.add(each.change().images()));
-                            return new ClusterData(plan, images);
-                        });
+        CompletableFuture<Optional<HasMetadata>> canaryRead =
+                requested.workload().kind().updatesInPlace()
+                        ? CompletableFuture.completedFuture(Optional.empty())
+                        : KubeCalls.find(
+                                cluster, requested.kind(), requested.namespace(), requested.app() + "-" + release);
+        return canaryRead.thenCombine(
+                ReleaseRecord.request(cluster, requested.namespace(), requested.app(), plan), (canary, request) -> {
+                    canary.ifPresent(each -> images.add(0, PodImages.of(WorkloadFields.template(each))));
+                    request.ifPresent(each -> images.add(each.change().images()));
+                    return new ClusterData(plan, images);
+                });
     }
 }

@@ -9,6 +9,7 @@ import io.jenkins.plugins.greyrelease.kube.KubeException;
 import io.jenkins.plugins.greyrelease.kube.KubeException.Reason;
 import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadKind;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.state.ExcludedCluster;
 import io.jenkins.plugins.greyrelease.release.state.KubeCalls;
@@ -16,8 +17,8 @@ import io.jenkins.plugins.greyrelease.release.state.PauseReason;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.ReleasePhase;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseSpecJson;
+import io.jenkins.plugins.greyrelease.release.state.WorkloadLookup;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
-import io.jenkins.plugins.greyrelease.release.workload.registry.WorkloadStrategies;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -72,6 +73,7 @@ public record ReleasesInProgress(
      */
     public record Locked(
             FleetMember member,
+            WorkloadKind kind,
             String release,
             boolean rollsBack,
             String paused,
@@ -117,18 +119,26 @@ public record ReleasesInProgress(
         return locked.stream().flatMap(each -> each.request().stream()).findFirst();
     }
 
+    /** Finds the releases of an app whose kind is not known. */
+    public static CompletableFuture<ReleasesInProgress> find(
+            Fleet fleet, String namespace, String app, Scheduler scheduler) {
+        return find(fleet, namespace, app, Optional.empty(), scheduler);
+    }
+
     /**
      * Reads all clusters of the fleet that allow releases in this namespace. Once a release is found, the search does
      * not wait for slow clusters of that release, because the caller may need to send an urgent rollback command. The
      * future never fails with a KubeException.
+     *
+     * @param kind the kind of the app's workload; if empty, the workload is found by its name
      */
     public static CompletableFuture<ReleasesInProgress> find(
-            Fleet fleet, String namespace, String app, Scheduler scheduler) {
+            Fleet fleet, String namespace, String app, Optional<WorkloadKind> kind, Scheduler scheduler) {
         Map<String, CompletableFuture<ClusterData>> requests = new LinkedHashMap<>();
         Map<String, FleetMember> members = new LinkedHashMap<>();
         fleet.members().stream().filter(member -> member.allows(namespace)).forEach(member -> {
             members.put(member.name(), member);
-            requests.put(member.name(), query(member, namespace, app));
+            requests.put(member.name(), query(member, namespace, app, kind));
         });
         CompletableFuture<Void> enough = new CompletableFuture<>();
         requests.values()
@@ -147,7 +157,7 @@ public record ReleasesInProgress(
         return CompletableFuture.anyOf(
                         enough, CompletableFuture.allOf(requests.values().toArray(new CompletableFuture<?>[0])))
                 .thenApply(done -> classify(requests.entrySet().stream()
-                        .map(each -> each.getValue().getNow(timedOut(members.get(each.getKey()), app)))
+                        .map(each -> each.getValue().getNow(timedOut(members.get(each.getKey()), operation(app, kind))))
                         .toList()));
     }
 
@@ -166,6 +176,10 @@ public record ReleasesInProgress(
 
         String label(String key) {
             return stable.map(each -> Workloads.label(each, key)).orElse("");
+        }
+
+        Optional<WorkloadKind> kind() {
+            return stable.flatMap(WorkloadKind::of);
         }
 
         boolean isLocked() {
@@ -191,6 +205,7 @@ public record ReleasesInProgress(
         Locked locked() {
             return new Locked(
                     member,
+                    kind().orElseThrow(),
                     release(),
                     ReleasePhase.of(label(ReleaseLabels.PHASE)) == ReleasePhase.BACK_ALL,
                     PauseReason.read(label(ReleaseLabels.PAUSED))
@@ -201,23 +216,21 @@ public record ReleasesInProgress(
         }
     }
 
-    private static ClusterData timedOut(FleetMember member, String app) {
+    private static String operation(String app, Optional<WorkloadKind> kind) {
+        return "read " + kind.orElse(WorkloadKind.DEPLOYMENT).kind().named(app);
+    }
+
+    private static ClusterData timedOut(FleetMember member, String operation) {
         String reason = "no response within " + SLOW_CLUSTER_WAIT.toSeconds() + " s";
-        return failed(
-                member,
-                new KubeException(
-                        member.name(),
-                        "read " + WorkloadStrategies.DEFAULT.kind().named(app),
-                        Reason.TIMEOUT,
-                        0,
-                        reason));
+        return failed(member, new KubeException(member.name(), operation, Reason.TIMEOUT, 0, reason));
     }
 
     private static ClusterData failed(FleetMember member, KubeException cause) {
         return new ClusterData(member, Optional.empty(), Optional.empty(), "", Optional.of(cause));
     }
 
-    private static CompletableFuture<ClusterData> query(FleetMember member, String namespace, String app) {
+    private static CompletableFuture<ClusterData> query(
+            FleetMember member, String namespace, String app, Optional<WorkloadKind> kind) {
         Cluster cluster = member.cluster();
         String own = ReleaseLabels.objectName(app);
         CompletableFuture<Optional<ConfigMap>> record = KubeCalls.find(cluster, Kind.CONFIG_MAP, namespace, own);
@@ -225,16 +238,11 @@ public record ReleasesInProgress(
                 .thenApply(lease -> lease.map(Lease::getSpec)
                         .map(spec -> spec.getHolderIdentity())
                         .orElse(""));
-        return WorkloadStrategies.DEFAULT
-                .find(cluster, namespace, app)
+        return WorkloadLookup.find(cluster, namespace, app, kind)
                 .thenCompose(stable -> record.thenCombine(
                         holder, (found, who) -> new ClusterData(member, stable, found, who, Optional.empty())))
-                .exceptionally(failure -> failed(
-                        member,
-                        KubeCalls.cause(
-                                member.name(),
-                                "read " + WorkloadStrategies.DEFAULT.kind().named(app),
-                                failure)));
+                .exceptionally(
+                        failure -> failed(member, KubeCalls.cause(member.name(), operation(app, kind), failure)));
     }
 
     private static ReleasesInProgress classify(List<ClusterData> results) {
@@ -247,6 +255,9 @@ public record ReleasesInProgress(
         List<ClusterData> locks = results.stream().filter(ClusterData::isLocked).toList();
         List<ClusterData> others = results.stream()
                 .filter(each -> each.stable().isPresent() && !each.isLocked())
+                // A workload of another kind only shares the name of the app that is being released.
+                .filter(each -> locks.isEmpty()
+                        || locks.stream().anyMatch(lock -> lock.kind().equals(each.kind())))
                 .toList();
         return new ReleasesInProgress(
                 locks.stream().filter(missed.negate()).map(ClusterData::locked).toList(),

@@ -21,7 +21,6 @@ import io.jenkins.plugins.greyrelease.release.state.RecordLines;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseRecord;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
-import io.jenkins.plugins.greyrelease.release.workload.registry.WorkloadStrategies;
 import io.jenkins.plugins.greyrelease.runtime.Ids;
 import io.jenkins.plugins.greyrelease.runtime.ProcessProof;
 import io.jenkins.plugins.greyrelease.runtime.Retry;
@@ -53,7 +52,7 @@ public final class RemoteCommand {
     private static final Duration RECORD_POLL_INTERVAL = Duration.ofSeconds(3);
     private static final int MAX_ATTEMPTS = 10;
 
-    private final Kind<HasMetadata> kind = WorkloadStrategies.DEFAULT.kind();
+    private final Kind<HasMetadata> kind;
     private final Cluster cluster;
     private final String namespace;
     private final String app;
@@ -78,6 +77,7 @@ public final class RemoteCommand {
     public RemoteCommand(
             ReleasesInProgress.Locked in, String namespace, String app, Request request, Scheduler scheduler, Ids ids) {
         this.cluster = in.member().cluster();
+        this.kind = in.kind().kind();
         this.namespace = namespace;
         this.app = app;
         this.release = in.release();

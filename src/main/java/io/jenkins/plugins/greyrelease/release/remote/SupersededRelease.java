@@ -39,6 +39,7 @@ import io.jenkins.plugins.greyrelease.release.state.ReleaseRecord;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseSpecJson;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseStartDetails;
 import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
+import io.jenkins.plugins.greyrelease.release.state.WorkloadLookup;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.release.workload.RolloutContext;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
@@ -86,7 +87,12 @@ public final class SupersededRelease {
      * @return an error message if the owner did not respond; empty if the owner responded or the release has no owner
      */
     public CompletableFuture<Optional<String>> requestRollback(String release) {
-        return ReleasesInProgress.find(process.fleet(), newer.namespace(), newer.app(), process.scheduler())
+        return ReleasesInProgress.find(
+                        process.fleet(),
+                        newer.namespace(),
+                        newer.app(),
+                        Optional.of(newer.workload().kind()),
+                        process.scheduler())
                 .thenCompose(now -> now.locked().stream()
                         .filter(each -> each.release().equals(release))
                         .findFirst()
@@ -184,9 +190,8 @@ public final class SupersededRelease {
         if (leader.isEmpty()) {
             return openForRollback(stable, results, app, locked);
         }
-        // Rolling back one Deployment alone would take it away from a release that may still be running.
-        return process.strategy(newer)
-                .find(locked.get(0).member().cluster(), newer.namespace(), leader)
+        // Rolling back one workload alone would take it away from a release that may still be running.
+        return WorkloadLookup.find(locked.get(0).member().cluster(), newer.namespace(), leader, Optional.empty())
                 .handle((found, failure) -> failure != null
                         || found.filter(each -> Workloads.label(each, ReleaseLabels.RELEASE)
                                         .equals(release))
@@ -357,7 +362,11 @@ public final class SupersededRelease {
     }
 
     private ReleaseSpec specForRollback(List<String> clusters) {
-        return requestedRollback(clusters, "unknown (the canary was not created yet)");
+        return requestedRollback(
+                clusters,
+                newer.workload().kind().updatesInPlace()
+                        ? "unknown (the pod template was not changed yet)"
+                        : "unknown (the canary was not created yet)");
     }
 
     /** Builds a specification for the older release with the fields that its rollback needs. */

@@ -62,4 +62,15 @@ public final class KubeCalls {
                         .toList())
                 .thenApply(lists -> lists.stream().flatMap(List::stream).toList());
     }
+
+    /** Returns the result of a call that needs an optional role, or empty if the account lacks the permission. */
+    public static <T> CompletableFuture<Optional<T>> ifPermitted(CompletableFuture<T> call) {
+        return call.thenApply(Optional::of).exceptionally(failure -> {
+            KubeException cause = cause("", "", failure);
+            if (cause.reason() == Reason.FORBIDDEN && cause.status() == 403) {
+                return Optional.empty();
+            }
+            throw cause;
+        });
+    }
 }

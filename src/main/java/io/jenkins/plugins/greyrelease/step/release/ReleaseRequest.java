@@ -301,7 +301,7 @@ public sealed interface ReleaseRequest {
 
         @Override
         public CompletableFuture<ReleaseSpec> spec(StepEnvironment host) {
-            return chosen(host.fleet(), args.clusters(), args.namespace(), new AppName(args.kind(), args.app()))
+            return chosen(host.fleet(), args.clusters(), args.namespace(), args.appName())
                     .thenApply(args::spec);
         }
     }

@@ -24,6 +24,7 @@ import io.jenkins.plugins.greyrelease.release.version.UndoPlan;
 import io.jenkins.plugins.greyrelease.release.workload.registry.WorkloadStrategies;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
 import io.jenkins.plugins.greyrelease.step.ClusterChoice;
+import io.jenkins.plugins.greyrelease.step.OtherKindException;
 import io.jenkins.plugins.greyrelease.step.RefusedException;
 import io.jenkins.plugins.greyrelease.step.RunReleases.Started;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
@@ -104,13 +105,32 @@ final class ReleaseUndo {
         if (kept.isPresent() && host.hasStartedRelease()) {
             return CompletableFuture.completedFuture(new ReleaseRun(host, kept.get(), false, IfBusy.REFUSE));
         }
-        return ClusterChoice.running(host.fleet(), args.clusters(), args.namespace(), args.app())
+        return ClusterChoice.running(host.fleet(), args.clusters(), args.namespace(), args.appName())
                 .thenApply(members ->
                         args.spec(members.stream().map(FleetMember::name).toList()))
                 .thenCompose(requested -> read(requested)
+                        .thenCompose(this::requireKind)
                         .thenCompose(readings -> kept.flatMap(spec -> resumed(spec, readings))
                                 .map(CompletableFuture::completedFuture)
                                 .orElseGet(() -> decide(requested, readings))));
+    }
+
+    /** Fails if the app is of another kind. The step would otherwise report success, with nothing to roll back. */
+    private CompletableFuture<List<Reading>> requireKind(List<Reading> readings) {
+        if (!histories(readings).isEmpty()) {
+            return CompletableFuture.completedFuture(readings);
+        }
+        List<FleetMember> reachable = readings.stream()
+                .filter(each -> each.failure().isEmpty())
+                .flatMap(each -> host.fleet().member(each.cluster()).stream())
+                .toList();
+        return ClusterChoice.otherKind(host.fleet(), reachable, args.namespace(), args.appName())
+                .thenApply(other -> {
+                    if (other.isPresent()) {
+                        throw new OtherKindException(args.namespace(), args.appName(), other.get());
+                    }
+                    return readings;
+                });
     }
 
     /**
@@ -251,7 +271,8 @@ final class ReleaseUndo {
 
     private CompletableFuture<Reading> read(FleetMember member) {
         String name = member.name();
-        return WorkloadStrategies.DEFAULT
+        return WorkloadStrategies.ALL
+                .of(args.kind())
                 .find(member.cluster(), args.namespace(), args.app())
                 .thenCompose(
                         stable -> stable.map(found -> history(member, found).thenApply(Optional::of))
@@ -266,7 +287,8 @@ final class ReleaseUndo {
 
     private CompletableFuture<ClusterHistory> history(FleetMember member, HasMetadata stable) {
         Cluster cluster = member.cluster();
-        return WorkloadStrategies.DEFAULT
+        return WorkloadStrategies.ALL
+                .of(args.kind())
                 .revisions(cluster, args.namespace())
                 .thenCombine(
                         KubeCalls.find(

@@ -122,6 +122,10 @@ public record RollbackArgs(
         return args;
     }
 
+    public AppName appName() {
+        return new AppName(kind, app);
+    }
+
     /**
      * Builds the release spec for these arguments. If the user named no clusters, the clusters are rolled back in
      * reverse order. The automatic rollback after a failed check uses the same order.

@@ -35,6 +35,11 @@ final class TrafficShiftRun extends AbstractTask {
                     Status.REFUSED,
                     "trafficShift requires an enclosing release. Call it inside the block of canaryBatch");
         }
+        if (batch.get().isInPlace()) {
+            return finish(
+                    Status.REFUSED,
+                    "trafficShift does not apply to a StatefulSet or DaemonSet, because both versions share its Services. Remove the step");
+        }
         Optional<BuildMark> mark = host.buildMark();
         TrafficShift shift = new TrafficShift(
                 batch.get().clusters().get(0), batch.get().batch(), args.share(), args.allowDecrease());

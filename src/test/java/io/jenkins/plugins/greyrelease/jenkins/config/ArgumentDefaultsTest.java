@@ -3,6 +3,7 @@ package io.jenkins.plugins.greyrelease.jenkins.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
+import io.jenkins.plugins.greyrelease.step.image.BuildImageArgs;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,5 +47,15 @@ class ArgumentDefaultsTest {
     void unknownArgumentsArePreservedForValidation() {
         assertThat(ArgumentDefaults.merge(StepCatalog.ROLLBACK, JOB, Map.of("batch", 1)))
                 .containsEntry("batch", 1);
+    }
+
+    @Test
+    void kindOfTheDefaultAppIsNotPartOfAnImageName() {
+        Map<String, String> defaults = Map.of("app", "statefulset/db");
+
+        assertThat(ArgumentDefaults.merge(BuildImageArgs.SPEC, defaults, Map.of()))
+                .containsEntry("app", "db");
+        assertThat(ArgumentDefaults.merge(StepCatalog.ROLLBACK, defaults, Map.of()))
+                .containsEntry("app", "statefulset/db");
     }
 }

@@ -3,6 +3,7 @@ package io.jenkins.plugins.greyrelease.jenkins.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jenkins.plugins.greyrelease.jenkins.reader.ChineseReader;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadKind;
 import io.jenkins.plugins.greyrelease.release.overview.AppKey;
 import io.jenkins.plugins.greyrelease.release.overview.ClusterProgress.Stage;
 import io.jenkins.plugins.greyrelease.release.overview.FleetVersions.AppVersions;
@@ -27,10 +28,14 @@ class FleetMarkupTest {
             List.of(
                     new AppVersions(
                             CART,
+                            WorkloadKind.DEPLOYMENT,
                             List.of(
                                     new Version(List.of("cart:2"), List.of("gd9-a", "gd9-b"), List.of("gd9-b")),
                                     new Version(List.of("cart:1"), List.of("nh-a"), List.of()))),
-                    new AppVersions(ORDERS, List.of(new Version(List.of("orders:7"), List.of("nh-a"), List.of())))),
+                    new AppVersions(
+                            ORDERS,
+                            WorkloadKind.DEPLOYMENT,
+                            List.of(new Version(List.of("orders:7"), List.of("nh-a"), List.of())))),
             List.of(release("r2", CART, Map.of("gd9-a", Stage.NEW, "gd9-b", Stage.UNDER_WAY), Optional.empty())),
             List.of(
                     action(CART, "gd9-a", "pod cart-5d8f-2xtzk isolated for 4h"),
@@ -99,8 +104,10 @@ class FleetMarkupTest {
         FleetSnapshot own = fleet.only(Map.of(CART, Set.of("gd9-a")));
 
         assertThat(own.versions())
-                .containsExactly(
-                        new AppVersions(CART, List.of(new Version(List.of("cart:2"), List.of("gd9-a"), List.of()))));
+                .containsExactly(new AppVersions(
+                        CART,
+                        WorkloadKind.DEPLOYMENT,
+                        List.of(new Version(List.of("cart:2"), List.of("gd9-a"), List.of()))));
         assertThat(own.releases()).singleElement().satisfies(release -> assertThat(release.clusters())
                 .containsOnlyKeys("gd9-a"));
         assertThat(own.actions()).containsExactly(action(CART, "gd9-a", "pod cart-5d8f-2xtzk isolated for 4h"));

@@ -173,6 +173,7 @@ class RemoteCommandTest {
                 .get(0);
         ReleasesInProgress.Locked viaOtherConnection = new ReleasesInProgress.Locked(
                 new FleetMember(seen.member().spec(), rig.port("gd9-a")),
+                seen.kind(),
                 seen.release(),
                 seen.rollsBack(),
                 seen.paused(),
