@@ -445,7 +445,7 @@ public final class ClusterRollout {
 
     private CompletableFuture<Void> sweepConfig() {
         return readsConfig() && context.refusal().isEmpty()
-                ? new ConfigSweep(process.strategy(spec), context.cluster(), spec)
+                ? new ConfigSweep(process.strategies(), context.cluster(), spec)
                         .run()
                         .thenComposeAsync(done -> free(), serial)
                 : free();
