@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 
 /**
  * Collects the pod names of both versions in one cluster while a gate runs. The names are used to filter metrics. The
@@ -24,7 +25,10 @@ public final class ClusterPods {
     private final List<LabelSelector> selectors;
     private final Set<String> names = ConcurrentHashMap.newKeySet();
 
-    /** @param selectors one label selector for each version that has pods */
+    /** The names in the last listing, for each selector. */
+    private volatile List<Set<String>> latest = List.of();
+
+    /** @param selectors one label selector for each version that has pods, the new version first */
     public ClusterPods(Cluster cluster, String namespace, List<LabelSelector> selectors) {
         this.cluster = cluster;
         this.namespace = namespace;
@@ -41,12 +45,23 @@ public final class ClusterPods {
                         .toList())
                 .handle((listings, failure) -> {
                     if (failure == null) {
-                        listings.forEach(listing -> listing.items()
-                                .forEach(pod -> names.add(pod.getMetadata().getName())));
+                        latest = listings.stream()
+                                .map(listing -> listing.items().stream()
+                                        .map(pod -> pod.getMetadata().getName())
+                                        .collect(Collectors.toSet()))
+                                .toList();
+                        latest.forEach(names::addAll);
                     } else if (names.isEmpty()) {
                         throw new CompletionException(Causes.of(failure));
                     }
                     return Set.copyOf(names);
                 });
+    }
+
+    /** Fills in the pods of the last listing. Earlier listings do not count, because a name can change its version. */
+    VersionPodNames named(VersionPodNames pods) {
+        List<Set<String>> versions = latest;
+        return pods.withListed(
+                versions.isEmpty() ? Set.of() : versions.get(0), versions.size() < 2 ? Set.of() : versions.get(1));
     }
 }

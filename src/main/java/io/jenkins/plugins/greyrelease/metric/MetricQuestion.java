@@ -27,6 +27,6 @@ public record MetricQuestion(
 
     /** Whether a key of {@link MetricSource#counts} belongs to the new version. */
     boolean isCanary(String key) {
-        return key.matches(requests.isByService() ? scope.servicePattern("canary") : pods.pattern(true));
+        return requests.isByService() ? key.matches(scope.servicePattern("canary")) : pods.isCanary(key);
     }
 }

@@ -41,7 +41,7 @@ record QueryCheck(Prometheus prometheus, CounterQueries queries, MetricQuestion 
     }
 
     private boolean has(Map<String, Double> values, boolean canary) {
-        return values.keySet().stream().anyMatch(key -> question.isCanary(key) == canary);
+        return values.keySet().stream().anyMatch(key -> question.includes(key) && question.isCanary(key) == canary);
     }
 
     private List<SeriesSelector> selectors(String expression) {

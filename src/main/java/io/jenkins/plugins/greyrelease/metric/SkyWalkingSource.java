@@ -148,7 +148,7 @@ public final class SkyWalkingSource implements MetricSource {
                             .sorted()
                             .limit(20)
                             .toList()
-                    + ". Configure the SkyWalking agents to use the Deployment's name as the service name");
+                    + ". Configure the SkyWalking agents to use the workload's name as the service name");
         }
         List<String> lists = new ArrayList<>();
         for (int i = 0; i < own.size(); i++) {

@@ -30,10 +30,27 @@ public record VersionMetrics(
      * @param until a time in the past, or empty for the current time
      */
     public CompletableFuture<Map<CountedPod, PodCount>> read(Instant since, Optional<Instant> until) {
-        MetricQuestion question = new MetricQuestion(requests, pods, since, until, scope);
         CompletableFuture<Predicate<String>> inCluster = listed.map(
                         cluster -> cluster.refresh().<Predicate<String>>thenApply(names -> names::contains))
                 .orElse(CompletableFuture.completedFuture(name -> true));
+        // A source can use the pod list, so it has to wait for that list if the names do not show the version.
+        return pods.listed().isPresent()
+                ? inCluster.thenCompose(ready -> read(question(since, until), inCluster))
+                : read(question(since, until), inCluster);
+    }
+
+    private MetricQuestion question(Instant since, Optional<Instant> until) {
+        return new MetricQuestion(
+                requests, listed.map(cluster -> cluster.named(pods)).orElse(pods), since, until, scope);
+    }
+
+    /** Whether the app's pods have the same names in every cluster. */
+    public boolean repeatsPodNames() {
+        return pods.listed().filter(ListedPodNames::hasOrdinals).isPresent();
+    }
+
+    private CompletableFuture<Map<CountedPod, PodCount>> read(
+            MetricQuestion question, CompletableFuture<Predicate<String>> inCluster) {
         return source.counts(server, question).thenCombine(inCluster, (counts, isInCluster) -> {
             Map<CountedPod, PodCount> read = new HashMap<>();
             counts.forEach((name, count) -> {
@@ -47,7 +64,7 @@ public record VersionMetrics(
 
     /** See {@link MetricSource#mismatch}. */
     public CompletableFuture<Optional<String>> mismatch(Instant since, Optional<Instant> until) {
-        return source.mismatch(server, new MetricQuestion(requests, pods, since, until, scope))
+        return source.mismatch(server, question(since, until))
                 .thenApply(problem -> problem.map(text -> "cluster " + scope.cluster() + ": " + text));
     }
 }

@@ -22,8 +22,8 @@ public record BatchReport(
     /**
      * One cluster of the batch.
      *
-     * @param canary name of the canary Deployment
-     * @param stable name of the stable Deployment
+     * @param canary name of the canary Deployment. A StatefulSet or DaemonSet has no canary, so this is its own name
+     * @param stable name of the app's workload
      * @param selector label selector of the canary pods, such as {@code app=cart,pod-template-hash=5d8f}
      * @param stableSelector label selector of the stable pods; matches nothing if there are none
      * @param canaryPods the number of serving canary pods

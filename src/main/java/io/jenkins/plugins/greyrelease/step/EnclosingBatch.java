@@ -54,6 +54,13 @@ public record EnclosingBatch(
                 !list(variables, "GREY_PREVIEW").isEmpty()));
     }
 
+    /**
+     * Whether the app is a StatefulSet or DaemonSet. Only their selectors end with the label of a ControllerRevision.
+     */
+    public boolean isInPlace() {
+        return selectors.stream().anyMatch(selector -> selector.matches("(.*,)?controller-revision-hash=[^,]*"));
+    }
+
     private static List<String> list(Map<String, String> variables, String name) {
         return Arrays.stream(variables.getOrDefault(name, "").split(" "))
                 .filter(word -> !word.isEmpty())

@@ -2,6 +2,9 @@ package io.jenkins.plugins.greyrelease.metric;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class VersionPodNamesTest {
@@ -32,5 +35,17 @@ class VersionPodNamesTest {
         String pod = (app + "-x7f2a-86b9c8f58f-").substring(0, 58) + "abcde";
         assertThat(pod).matches(names(app).pattern());
         assertThat(pod).matches(names(app).pattern(true));
+    }
+
+    @Test
+    void listedPodsAreIdentifiedByTheirLabelsOnly() {
+        VersionPodNames pods = new VersionPodNames(
+                        "shop", "db", "db-5d8f", "db-7b9c", Optional.of(new ListedPodNames(true, Set.of(), Set.of())))
+                .withListed(Set.of("db-1", "db-2"), Set.of("db-0", "db-1", "db-21"));
+
+        assertThat(Stream.of("db-0", "db-1", "db-2", "db-21", "db-3").filter(pods::has))
+                .containsExactly("db-0", "db-2", "db-21");
+        assertThat(pods.isCanary("db-2")).isTrue();
+        assertThat(pods.isCanary("db-21")).isFalse();
     }
 }

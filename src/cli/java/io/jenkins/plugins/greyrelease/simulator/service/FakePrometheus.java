@@ -23,7 +23,7 @@ final class FakePrometheus {
                     + " \\((?<expression>.*?})[^{}]*?\\), \"counter\", \"(?<name>all|part)\"");
 
     private static final Pattern PODS =
-            Pattern.compile("\\w+=\"(?<namespace>[^\"]*)\",\\w+=~\"(?<pods>[^\"]*\\)[.][*])\"");
+            Pattern.compile("\\w+=\"(?<namespace>[^\"]*)\",\\w+=~\"(?<pods>[^\"]*(\\)[.][*]|\\[0-9\\][*]|[.]{5}))\"");
     private static final Pattern SERVICES = Pattern.compile("\\(stable\\|canary\\)-(?<release>[a-z0-9]+)");
 
     private final PodTraffic traffic;

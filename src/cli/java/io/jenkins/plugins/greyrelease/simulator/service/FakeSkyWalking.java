@@ -2,6 +2,7 @@ package io.jenkins.plugins.greyrelease.simulator.service;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.jenkins.plugins.greyrelease.runtime.Json;
 import io.jenkins.plugins.greyrelease.simulator.registry.HttpCall;
@@ -107,9 +108,13 @@ final class FakeSkyWalking {
                 .toList();
     }
 
-    /** Agents use the name of the Deployment as their service name. */
+    /** Agents use the name of the workload as their service name. */
     private static String app(Pod pod) {
-        return pod.getMetadata().getName().replaceFirst("(-.....)?-[^-]+-[^-]+$", "");
+        return pod.getMetadata().getOwnerReferences().stream()
+                .filter(owner -> owner.getKind().matches("StatefulSet|DaemonSet"))
+                .map(OwnerReference::getName)
+                .findFirst()
+                .orElseGet(() -> pod.getMetadata().getName().replaceFirst("(-.....)?-[^-]+-[^-]+$", ""));
     }
 
     private static String agent(Pod pod) {

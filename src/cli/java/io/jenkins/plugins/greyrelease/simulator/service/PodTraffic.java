@@ -28,7 +28,8 @@ final class PodTraffic {
     private final MonitoredPods pods;
     private final Set<String> newImages;
     /**
-     * The history of cumulative request counts, by pod name. Each query for a pod adds an entry with the current time.
+     * The history of cumulative request counts, by pod name and UID, because a StatefulSet reuses names. Each query for
+     * a pod adds an entry with the current time.
      */
     private final Map<String, NavigableMap<Instant, Double>> totals = new HashMap<>();
 
@@ -72,7 +73,7 @@ final class PodTraffic {
      */
     synchronized long requests(Pod pod, Instant from, Instant to) {
         NavigableMap<Instant, Double> history = totals.computeIfAbsent(
-                pod.getMetadata().getName(),
+                pod.getMetadata().getName() + " " + pod.getMetadata().getUid(),
                 name -> new TreeMap<>(Map.of(ApiTimes.parse(pod.getMetadata().getCreationTimestamp()), 0.0)));
         Map.Entry<Instant, Double> last = history.lastEntry();
         Instant now = time.now().truncatedTo(ChronoUnit.SECONDS);

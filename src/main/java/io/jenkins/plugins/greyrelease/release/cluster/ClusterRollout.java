@@ -338,9 +338,12 @@ public final class ClusterRollout {
 
     /** Returns a label selector for the pods of one version. The selector matches nothing until those pods exist. */
     public String selector(Track track) {
-        return reconciler == null
-                ? AppInformers.selector(process.strategy(spec), context.selector(), "")
-                : reconciler.selector(track);
+        return reconciler == null ? emptySelector() : reconciler.selector(track);
+    }
+
+    /** Returns the selector for a version that has no pods. */
+    public String emptySelector() {
+        return AppInformers.selector(process.strategy(spec), context.selector(), "");
     }
 
     /** Returns the address of a Service that selects only the canary pods, or an empty string if there is none. */

@@ -13,6 +13,7 @@ import io.jenkins.plugins.greyrelease.release.cluster.ClusterRollout;
 import io.jenkins.plugins.greyrelease.release.decide.FleetState;
 import io.jenkins.plugins.greyrelease.release.decide.RolloutProgress;
 import io.jenkins.plugins.greyrelease.release.preflight.ReleaseRemarks;
+import io.jenkins.plugins.greyrelease.release.snapshot.PodCounts;
 import io.jenkins.plugins.greyrelease.release.state.PlanBinding;
 import io.jenkins.plugins.greyrelease.release.traffic.Track;
 import io.jenkins.plugins.greyrelease.release.version.RolledBackVersion;
@@ -150,6 +151,9 @@ final class ReleaseReports {
                     ClusterRollout rollout = rollouts.get(target.cluster());
                     int desired = state.progressOf(target.cluster()).desired();
                     int stablePods = rollout.context().limits().surge() ? desired : desired - target.to();
+                    if (state.spec().workload().kind().updatesInPlace()) {
+                        return inPlace(state.spec().app(), rollout, target.to(), stablePods);
+                    }
                     boolean recreates = rollout.context().limits().surgeLimits().recreates();
                     boolean hasCanary = !rollout.context().installs() && !recreates;
                     return new BatchReport.ClusterEntry(
@@ -170,6 +174,26 @@ final class ReleaseReports {
                 places,
                 image(state.spec(), rollouts),
                 state.plan().hash());
+    }
+
+    /**
+     * Describes a StatefulSet or DaemonSet. The counts can differ from the plan, because Kubernetes also replaces pods
+     * and nodes can be skipped.
+     */
+    private static BatchReport.ClusterEntry inPlace(
+            String app, ClusterRollout rollout, int plannedNew, int plannedOld) {
+        PodCounts pods = rollout.pods().orElse(new PodCounts(plannedOld, plannedOld, plannedNew, plannedNew));
+        // The old revision outlives its pods. A gate must not wait for data from it, or from the pods of lost nodes.
+        boolean hasOld = pods.oldReady() > 0 || pods.oldPods() > 0 && plannedOld > 0;
+        return new BatchReport.ClusterEntry(
+                rollout.context().name(),
+                app,
+                app,
+                rollout.selector(Track.CANARY),
+                hasOld ? rollout.selector(Track.STABLE) : rollout.emptySelector(),
+                pods.newReady(),
+                pods.oldReady(),
+                "");
     }
 
     static String image(ReleaseSpec spec, Map<String, ClusterRollout> rollouts) {

@@ -2,6 +2,8 @@ package io.jenkins.plugins.greyrelease.step.gate;
 
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.jenkins.plugins.greyrelease.kube.Selector;
+import io.jenkins.plugins.greyrelease.metric.ListedPodNames;
+import io.jenkins.plugins.greyrelease.metric.VersionPodNames;
 import io.jenkins.plugins.greyrelease.step.EnclosingBatch;
 import io.jenkins.plugins.greyrelease.step.RefusedException;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
@@ -9,6 +11,8 @@ import io.jenkins.plugins.greyrelease.step.TaskRunner;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -20,6 +24,7 @@ import java.util.stream.IntStream;
  */
 record BatchVersions(String cluster, Map<String, String> stable, Map<String, String> canary) {
     private static final String HASH = "pod-template-hash";
+    private static final String REVISION = "controller-revision-hash";
 
     private static final String NO_BATCH_MESSAGE = "this gate compares the two versions of a release in progress."
             + " Call it inside the block of canaryBatch or blueGreen";
@@ -39,6 +44,15 @@ record BatchVersions(String cluster, Map<String, String> stable, Map<String, Str
         if (!problems.isEmpty()) {
             throw new RefusedException(String.join("\n", problems));
         }
+        of(batch).stream()
+                .filter(each -> each.isInPlace() && each.comparable())
+                .filter(each -> each.canaryHash().isEmpty() || each.canaryHash().equals(each.stableHash()))
+                .findFirst()
+                .ifPresent(each -> {
+                    throw new RefusedException("cannot distinguish the new pods of " + batch.app()
+                            + " from the old pods in cluster " + each.cluster() + ", because the new version has no "
+                            + REVISION + " of its own. Check the ControllerRevisions of " + batch.app());
+                });
         return batch;
     }
 
@@ -58,6 +72,19 @@ record BatchVersions(String cluster, Map<String, String> stable, Map<String, Str
                 .collect(Collectors.toMap(label -> label[0], label -> label.length < 2 ? "" : label[1]));
     }
 
+    /** Whether the app is a StatefulSet or DaemonSet, whose pod names do not show their version. */
+    boolean isInPlace() {
+        return canary.containsKey(REVISION) && !canary.containsKey(HASH);
+    }
+
+    /** Returns the pattern of the app's pod names. */
+    VersionPodNames podNames(String namespace, String app) {
+        // Only a StatefulSet labels its pods with the whole name of the revision.
+        ListedPodNames listed = new ListedPodNames(canaryHash().startsWith(app + "-"), Set.of(), Set.of());
+        return new VersionPodNames(
+                namespace, app, stableHash(), canaryHash(), Optional.of(listed).filter(each -> isInPlace()));
+    }
+
     /** Whether the old version still has pods that the new version can be compared with. */
     boolean comparable() {
         return !stableHash().isEmpty();
@@ -69,10 +96,10 @@ record BatchVersions(String cluster, Map<String, String> stable, Map<String, Str
     }
 
     String stableHash() {
-        return stable.getOrDefault(HASH, "");
+        return stable.getOrDefault(isInPlace() ? REVISION : HASH, "");
     }
 
     String canaryHash() {
-        return canary.getOrDefault(HASH, "");
+        return canary.getOrDefault(isInPlace() ? REVISION : HASH, "");
     }
 }

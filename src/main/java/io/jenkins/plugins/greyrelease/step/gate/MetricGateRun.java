@@ -6,10 +6,10 @@ import io.jenkins.plugins.greyrelease.metric.ClusterPods;
 import io.jenkins.plugins.greyrelease.metric.MetricServers;
 import io.jenkins.plugins.greyrelease.metric.VersionCounts;
 import io.jenkins.plugins.greyrelease.metric.VersionMetrics;
-import io.jenkins.plugins.greyrelease.metric.VersionPodNames;
 import io.jenkins.plugins.greyrelease.step.AbstractTask;
 import io.jenkins.plugins.greyrelease.step.EnclosingBatch;
 import io.jenkins.plugins.greyrelease.step.ExternalServices;
+import io.jenkins.plugins.greyrelease.step.RefusedException;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import io.jenkins.plugins.greyrelease.step.StepOutcome.Status;
@@ -51,6 +51,11 @@ final class MetricGateRun extends AbstractTask {
             boolean none = host.services().metrics().isEmpty();
             return finish(Status.REFUSED, e.getMessage() + (none ? " (" + ExternalServices.CONFIG_LOCATION + ")" : ""));
         }
+        if (args.requests().isByService() && batch.isInPlace()) {
+            return finish(
+                    Status.REFUSED,
+                    "per-Service metrics cannot distinguish the versions of a StatefulSet or DaemonSet, because both versions share its Services. Use per-pod metrics");
+        }
         if (args.requests().isByService() && !batch.hasServices()) {
             return finish(
                     Status.REFUSED,
@@ -90,11 +95,15 @@ final class MetricGateRun extends AbstractTask {
     private VersionMetrics metrics(MetricScopes scopes, EnclosingBatch batch, BatchVersions versions) {
         String namespace = batch.namespace();
         Optional<FleetMember> member = host.fleet().member(versions.cluster());
+        if (member.isEmpty() && versions.isInPlace()) {
+            throw new RefusedException("cannot list the new and old pods of " + batch.app() + ", because cluster "
+                    + versions.cluster() + " is not configured. Add the cluster again");
+        }
         Optional<ClusterPods> listed = member.filter(each -> !args.requests().isByService())
                 .map(each -> new ClusterPods(each.cluster(), namespace, versions.selectors()));
         return scopes.metrics(
                 member.map(FleetMember::spec).orElseGet(() -> ClusterSpec.simulated(versions.cluster())),
-                new VersionPodNames(namespace, batch.app(), versions.stableHash(), versions.canaryHash()),
+                versions.podNames(namespace, batch.app()),
                 listed);
     }
 

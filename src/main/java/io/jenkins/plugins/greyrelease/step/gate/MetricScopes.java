@@ -3,11 +3,15 @@ package io.jenkins.plugins.greyrelease.step.gate;
 import io.jenkins.plugins.greyrelease.kube.fleet.ClusterSpec;
 import io.jenkins.plugins.greyrelease.metric.ClusterPods;
 import io.jenkins.plugins.greyrelease.metric.CountedRequests;
+import io.jenkins.plugins.greyrelease.metric.ListedPodNames;
 import io.jenkins.plugins.greyrelease.metric.MetricScope;
 import io.jenkins.plugins.greyrelease.metric.MetricServer;
 import io.jenkins.plugins.greyrelease.metric.MetricServers;
+import io.jenkins.plugins.greyrelease.metric.MetricSource;
+import io.jenkins.plugins.greyrelease.metric.PrometheusSource;
 import io.jenkins.plugins.greyrelease.metric.VersionMetrics;
 import io.jenkins.plugins.greyrelease.metric.VersionPodNames;
+import io.jenkins.plugins.greyrelease.step.RefusedException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -29,8 +33,17 @@ public record MetricScopes(MetricServers servers, CountedRequests requests, List
                         && server(each).url().equals(server.url()))
                 .map(this::labelValue)
                 .collect(Collectors.toSet());
-        MetricScope scope = new MetricScope(cluster.name(), labelValue(cluster), others, release, listed.isPresent());
-        return new VersionMetrics(servers.source().get(), server, requests, pods, scope, listed);
+        MetricSource source = servers.source().get();
+        boolean repeatsNames = pods.listed().filter(ListedPodNames::hasOrdinals).isPresent();
+        if (repeatsNames && !others.isEmpty() && !source.name().equals(PrometheusSource.NAME)) {
+            throw new RefusedException(
+                    "cannot identify the pods of statefulset/" + pods.app() + " in cluster " + cluster.name()
+                            + ": they have the same names in every cluster, and the metric source '" + servers.name()
+                            + "' has one URL for several clusters. Put CLUSTER in the URL if each cluster has its own server or index. Otherwise, use Prometheus or logGate");
+        }
+        MetricScope scope = new MetricScope(
+                cluster.name(), labelValue(cluster), others, release, listed.isPresent() && !repeatsNames);
+        return new VersionMetrics(source, server, requests, pods, scope, listed);
     }
 
     private MetricServer server(ClusterSpec cluster) {

@@ -57,8 +57,10 @@ record RequestCounts(
                     // Count each pod only once. A metrics server that cannot distinguish clusters returns the same pods
                     // for every cluster.
                     Set<String> pods = new HashSet<>();
+                    boolean isUnique = !args.requests().isByService()
+                            && clusterMetrics.stream().noneMatch(VersionMetrics::repeatsPodNames);
                     all.forEach(versionMetrics -> versionMetrics.forEach((pod, count) -> {
-                        if (args.requests().isByService() || pods.add(pod.name())) {
+                        if (!isUnique || pods.add(pod.name())) {
                             counts.put(pod, count);
                         }
                     }));
