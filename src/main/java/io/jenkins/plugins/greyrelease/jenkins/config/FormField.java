@@ -5,6 +5,7 @@ import io.jenkins.plugins.greyrelease.step.Parameter;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.StepSpec.Type;
 import io.jenkins.plugins.greyrelease.step.failover.ClusterFailoverArgs;
+import io.jenkins.plugins.greyrelease.step.release.CanaryBatchArgs;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -97,6 +98,12 @@ public final class FormField {
     List<String> choices(String value, Language language) {
         if (!isOffered(value)) {
             return List.of();
+        }
+        // The first entry is saved as "not set". If the default depends on the app, no value can stand for it.
+        if (spec.equals(CanaryBatchArgs.SPEC) && Set.of("onFailure", "onAbort").contains(parameter.name())) {
+            String unset =
+                    language.say("page.default-reaction", "default (pause for a StatefulSet, otherwise rollback)");
+            return Stream.concat(Stream.of(unset), parameter.choices().stream()).toList();
         }
         return parameter.type() == Type.BOOLEAN
                 ? Stream.of(placeholder(language), "true", "false").distinct().toList()

@@ -52,7 +52,9 @@ class FormFieldTest {
         assertThat(dryRun.isBox("${DRY}")).isFalse();
         assertThat(dryRun.choices("${DRY}", Language.ENGLISH)).isEmpty();
         assertThat(onFailure.choices("Pause", Language.ENGLISH)).isEmpty();
-        assertThat(onFailure.choices("pause", Language.ENGLISH)).startsWith("rollback", "pause");
+        assertThat(onFailure.choices("pause", Language.ENGLISH))
+                .containsExactly(
+                        "default (pause for a StatefulSet, otherwise rollback)", "rollback", "pause", "continue");
     }
 
     @Test

@@ -174,4 +174,14 @@ class FormValuesTest {
                 .asString()
                 .contains("is empty");
     }
+
+    @Test
+    void explicitRollbackDiffersFromTheDefaultReaction() {
+        Map<String, Object> form = Map.of("app", "statefulset/db", "onFailure", "rollback", "onAbort", "");
+
+        assertThat(FormValues.arguments(StepCatalog.CANARY_BATCH, form::get))
+                .isEqualTo(Map.of("app", "statefulset/db", "onFailure", "rollback"));
+        assertThat(FormValues.format(StepCatalog.CANARY_BATCH, "onFailure", "rollback"))
+                .isEqualTo("rollback");
+    }
 }
