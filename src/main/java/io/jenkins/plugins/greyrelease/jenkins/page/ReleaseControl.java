@@ -120,7 +120,7 @@ record ReleaseControl(Command command, String label, String question, boolean de
                         say("page.abort", "Abort"),
                         say(
                                 "page.abort-question",
-                                "Abort the release of {0}? By default, every cluster is rolled back. The"
+                                "Abort the release of {0}? By default, every cluster is rolled back, but the release of a StatefulSet is paused. The"
                                         + " step's 'onAbort' parameter can specify a different action.",
                                 app),
                         true);

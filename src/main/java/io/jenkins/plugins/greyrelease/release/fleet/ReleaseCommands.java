@@ -109,8 +109,8 @@ final class ReleaseCommands {
         tracker.pause(
                 new PauseReason(PauseReason.Cause.PERSON, by),
                 Message.of("release.paused-by", "paused by {0}", Message.actor(by)));
-        boolean promoting =
-                tracker.state().progressByCluster().values().stream().anyMatch(s -> s.stage() == Stage.PROMOTING);
+        boolean promoting = !isInPlace()
+                && tracker.state().progressByCluster().values().stream().anyMatch(s -> s.stage() == Stage.PROMOTING);
         return name + " is paused, and stays paused even if this process exits. The app keeps its capacity"
                 + (promoting ? ", and the stable Deployment will finish adopting the new pods" : "")
                 + ". You can resume, promote or roll back the release";
@@ -171,8 +171,14 @@ final class ReleaseCommands {
             return name + " is already rolling back: " + tracker.reason();
         }
         tracker.rollBack(CommandLabel.rollbackReason(Command.ROLL_BACK_NOW, by));
-        return "rolling back " + name
-                + " in every cluster that the release has changed. If a stable Deployment is already adopting the new pods, the adoption finishes first, and then its cluster rolls back";
+        return "rolling back " + name + " in every cluster that the release has changed"
+                + (isInPlace()
+                        ? ""
+                        : ". If a stable Deployment is already adopting the new pods, the adoption finishes first, and then its cluster rolls back");
+    }
+
+    private boolean isInPlace() {
+        return tracker.state().spec().workload().kind().updatesInPlace();
     }
 
     private String abort(String by) {

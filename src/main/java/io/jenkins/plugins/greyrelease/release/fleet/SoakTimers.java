@@ -64,10 +64,15 @@ final class SoakTimers {
                         Kind.SOAKING,
                         cluster,
                         0,
-                        Message.of(
-                                "event.soak",
-                                "soak: monitoring the fully scaled canary for {0}",
-                                rest + Durations.brief(length)));
+                        tracker.state().spec().workload().kind().updatesInPlace()
+                                ? Message.of(
+                                        "event.soak-in-place",
+                                        "soak: monitoring the updated pods for {0}",
+                                        rest + Durations.brief(length))
+                                : Message.of(
+                                        "event.soak",
+                                        "soak: monitoring the fully scaled canary for {0}",
+                                        rest + Durations.brief(length)));
         return true;
     }
 

@@ -1,8 +1,10 @@
 package io.jenkins.plugins.greyrelease.release.preflight;
 
+import io.jenkins.plugins.greyrelease.manifest.WorkloadKind;
 import io.jenkins.plugins.greyrelease.plan.Plan;
 import io.jenkins.plugins.greyrelease.release.PodImages;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
+import io.jenkins.plugins.greyrelease.release.WorkloadPolicy;
 import io.jenkins.plugins.greyrelease.release.objects.JournalDiff;
 import io.jenkins.plugins.greyrelease.release.state.PlanBinding;
 import io.jenkins.plugins.greyrelease.release.template.TemplateDiff;
@@ -37,6 +39,7 @@ public final class ReleaseRemarks {
                         downtime(spec, contexts),
                         rollbackOrigins(spec, contexts),
                         sources(spec, contexts),
+                        inPlace(spec, contexts),
                         missing(spec, contexts),
                         traffic(spec, contexts),
                         OverloadCheck.warnings(spec.traffic(), plan),
@@ -72,7 +75,7 @@ public final class ReleaseRemarks {
                         context.newTemplate().orElseThrow()));
     }
 
-    /** Like {@link #patched}, for the other objects and Deployments of a set of manifests. */
+    /** Like {@link #patched}, for the other objects and workloads of a set of manifests. */
     public static List<String> objectChanges(Collection<RolloutContext> contexts) {
         return merged(
                 contexts.stream()
@@ -136,12 +139,37 @@ public final class ReleaseRemarks {
                 .toList();
     }
 
+    /** Explains how the pods of a StatefulSet or DaemonSet are replaced. */
+    private static List<String> inPlace(ReleaseSpec spec, Collection<RolloutContext> contexts) {
+        WorkloadPolicy policy = spec.workload();
+        List<String> lines = new ArrayList<>();
+        Map<String, List<String>> clusters = groupClusters(
+                contexts.stream()
+                        .filter(context -> policy.kind().updatesInPlace()
+                                && !context.alreadyReleased()
+                                && context.refusal().isEmpty())
+                        .toList(),
+                context -> context.limits().surgeLimits().maxUnavailable());
+        clusters.forEach((unavailable, names) -> lines.add((clusters.size() == 1 ? "" : String.join(", ", names) + ": ")
+                + "the pods of " + policy.kind().app(spec.app()) + " are replaced in place, "
+                + (policy.kind() == WorkloadKind.STATEFUL_SET ? "one at a time" : "with maxUnavailable " + unavailable)
+                + ". Each old pod stops before its new pod starts"));
+        if (!policy.firstNodes().isEmpty()) {
+            lines.add("firstNodes: the first batch uses only nodes with the labels "
+                    + String.join(", ", policy.firstNodes()));
+        }
+        policy.topologyKey()
+                .ifPresent(key ->
+                        lines.add("topologyKey: nodes are updated for one value of the label " + key + " at a time"));
+        return lines;
+    }
+
     /**
      * Lists the clusters in which the Deployment's own {@code maxUnavailable} lets the release remove old pods before
      * the new pods start.
      */
     static List<String> missing(ReleaseSpec spec, Collection<RolloutContext> contexts) {
-        if (spec.limits().maxUnavailable().isPresent()) {
+        if (spec.limits().maxUnavailable().isPresent() || spec.workload().kind().updatesInPlace()) {
             return List.of();
         }
         Map<String, List<String>> clusters = groupClusters(

@@ -52,7 +52,7 @@ public final class LastApplied {
         }
         Optional<ObjectNode> applied = read(text);
         if (applied.isEmpty()) {
-            problems.add("the Deployment's annotation " + ANNOTATION
+            problems.add("the " + stable.getKind() + "'s annotation " + ANNOTATION
                     + " is not valid JSON. Grey Release and 'kubectl apply' both need this annotation to determine which fields were removed from the manifest. Restore the annotation from the last"
                     + " applied file: kubectl apply set-last-applied --create-annotation -f FILE");
         }

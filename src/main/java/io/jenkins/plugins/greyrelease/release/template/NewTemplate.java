@@ -58,8 +58,9 @@ public final class NewTemplate {
                     "to",
                     wanted,
                     (known.isEmpty()
-                                    ? "the Deployment's history has no earlier revision"
-                                    : "not found in the Deployment's history, which has the revisions " + known)
+                                    ? "the " + stable.getKind() + "'s history has no earlier revision"
+                                    : "not found in the " + stable.getKind() + "'s history, which has the revisions "
+                                            + known)
                             + ". Start a new release of the requested image in this cluster, or exclude the cluster");
         }
         return found;

@@ -74,8 +74,8 @@ final class PatchedTemplate {
         selected.removeIf(
                 label -> Objects.equals(labels(before).get(label), labels(after).get(label)));
         if (!selected.isEmpty()) {
-            patchProblems.add("patch: changes the pod label " + String.join(", ", selected)
-                    + ", which is part of the Deployment's immutable selector. Remove that change from the patch");
+            patchProblems.add("patch: changes the pod label " + String.join(", ", selected) + ", which is part of the "
+                    + stable.getKind() + "'s immutable selector. Remove that change from the patch");
         }
         patchProblems.found().forEach(problems::add);
         return patchProblems.isEmpty() ? Optional.of(after) : Optional.empty();

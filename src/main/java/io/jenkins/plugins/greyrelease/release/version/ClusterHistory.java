@@ -93,7 +93,7 @@ public record ClusterHistory(HasMetadata stable, RevisionHistory revisions, AppR
     private static Remains restoring(Optional<Revision> before) {
         return before.<Remains>map(Remains.InPlace::new)
                 .orElseGet(() ->
-                        new Remains.Unknown("the previous version is no longer in the Deployment's revision history"));
+                        new Remains.Unknown("the previous version is no longer in the workload's revision history"));
     }
 
     /**
