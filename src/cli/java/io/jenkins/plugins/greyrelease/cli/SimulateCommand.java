@@ -70,6 +70,7 @@ final class SimulateCommand extends BaseCommand {
             names = "--app",
             paramLabel = "NAMESPACE/NAME",
             description = "App to simulate, with ten pods, a Service and a PodDisruptionBudget."
+                    + " For other kinds, write NAMESPACE/statefulset/NAME or NAMESPACE/daemonset/NAME."
                     + " Can be repeated. Cannot be combined with --manifests.")
     private List<String> apps = List.of();
 
@@ -203,7 +204,7 @@ final class SimulateCommand extends BaseCommand {
                         && spec.commandLine().getParseResult().hasMatchedOption(option))
                 .forEach(option -> problems.add(option + " requires --jenkinsfile"));
         apps.stream()
-                .filter(app -> !app.matches("[a-z0-9-]{1,63}/[a-z0-9.-]{1,63}"))
+                .filter(app -> !app.matches("[a-z0-9-]{1,63}/((statefulset|sts|daemonset|ds)/)?[a-z0-9.-]{1,63}"))
                 .forEach(app -> problems.add("--app: '" + app + "' is not in the form NAMESPACE/NAME"));
         if (!problems.isEmpty()) {
             throw usageError(String.join("; ", problems));

@@ -1,9 +1,11 @@
 package io.jenkins.plugins.greyrelease.rehearsal;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.Selector;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
 import io.jenkins.plugins.greyrelease.picture.PodSample;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
@@ -32,24 +34,24 @@ import java.util.stream.Collectors;
  * <p>Use this class only on the simulation thread.
  */
 public final class AppWatch {
-    private static final String HASH = "pod-template-hash";
+
     private static final Pattern NUMBER = Pattern.compile("\\d{1,9}");
 
     private final ApiServer server;
     private final String namespace;
     private final String app;
     private final String title;
-    private final Deployment first;
+    private final HasMetadata first;
     /** The simulated gateway, or null if the namespace has no routes. */
     private final SimulatedGateway gateway;
 
     private final Map<String, Pod> pods = new TreeMap<>();
     private final Set<String> oldHashes = new TreeSet<>();
-    private Deployment latest;
+    private HasMetadata latest;
     private int desired;
     private boolean changed = true;
 
-    private AppWatch(ApiServer server, Deployment first, String title, Scheduler time) {
+    private AppWatch(ApiServer server, HasMetadata first, String title, Scheduler time) {
         this.server = server;
         this.title = title;
         this.latest = first;
@@ -57,7 +59,7 @@ public final class AppWatch {
         this.app = first.getMetadata().getName();
         this.first = first;
         desired(first);
-        server.list(Kind.POD, namespace, first.getSpec().getSelector()).forEach(this::track);
+        server.list(Kind.POD, namespace, WorkloadFields.selector(first)).forEach(this::track);
         onReleaseStarted();
         server.observe(this::onChange);
         gateway = SimulatedGateway.isNeeded(server, namespace)
@@ -66,13 +68,17 @@ public final class AppWatch {
     }
 
     /**
-     * Starts a watch. Returns empty if the cluster does not have the app.
+     * Starts watching a Deployment. Returns empty if the cluster does not have the app.
      *
      * @param title the app's name in the report. It includes the namespace if two apps have the same name
      */
     public static Optional<AppWatch> of(ApiServer server, String namespace, String app, String title, Scheduler time) {
-        return server.find(Kind.DEPLOYMENT, namespace, app)
-                .map(deployment -> new AppWatch(server, deployment, title, time));
+        return server.find(Kind.DEPLOYMENT, namespace, app).map(deployment -> of(server, deployment, title, time));
+    }
+
+    /** Starts watching a workload of any kind. */
+    static AppWatch of(ApiServer server, HasMetadata workload, String title, Scheduler time) {
+        return new AppWatch(server, workload, title, time);
     }
 
     /** Called when a new release starts. From then on, the existing pods count as old. */
@@ -98,16 +104,16 @@ public final class AppWatch {
         return title;
     }
 
-    /** The Deployment as it was when the watch started. */
-    Deployment first() {
+    /** The workload as it was when the watch started. */
+    HasMetadata first() {
         return first;
     }
 
-    /** The current images of the Deployment, separated by spaces. */
+    /** The current images of the workload, separated by spaces. */
     public String images() {
         return String.join(
                 " ",
-                latest.getSpec().getTemplate().getSpec().getContainers().stream()
+                WorkloadFields.template(latest).getSpec().getContainers().stream()
                         .map(container -> container.getImage())
                         .toList());
     }
@@ -167,17 +173,17 @@ public final class AppWatch {
             if (change.after() != null) {
                 track(pod);
             }
-        } else if (change.after() instanceof Deployment deployment
-                && deployment.getMetadata().getName().equals(app)
-                && namespace.equals(deployment.getMetadata().getNamespace())) {
-            desired(deployment);
+        } else if (first.getClass().isInstance(change.after())
+                && change.after().getMetadata().getName().equals(app)
+                && namespace.equals(change.after().getMetadata().getNamespace())) {
+            desired(change.after());
         }
     }
 
     private boolean belongsToApp(Pod pod) {
         return namespace.equals(pod.getMetadata().getNamespace())
                 && Selector.matches(
-                        first.getSpec().getSelector(), pod.getMetadata().getLabels());
+                        WorkloadFields.selector(first), pod.getMetadata().getLabels());
     }
 
     private void track(Pod pod) {
@@ -191,22 +197,26 @@ public final class AppWatch {
      * label. If the release adds canary pods without removing stable pods (surge), the count is the stable Deployment's
      * replica count.
      */
-    private void desired(Deployment deployment) {
-        latest = deployment;
+    private void desired(HasMetadata workload) {
+        latest = workload;
         Map<String, String> labels =
-                Objects.requireNonNullElse(deployment.getMetadata().getLabels(), Map.of());
-        boolean whole = Workloads.isLockedForRecreate(deployment)
+                Objects.requireNonNullElse(workload.getMetadata().getLabels(), Map.of());
+        boolean whole = !(workload instanceof Deployment)
+                || Workloads.isLockedForRecreate(workload)
                 || "surge".equals(labels.get(ReleaseLabels.CAPACITY)) && !labels.containsKey(ReleaseLabels.STEP);
         String label = labels.get(ReleaseLabels.DESIRED);
         int now = whole || label == null || !NUMBER.matcher(label).matches()
-                ? Objects.requireNonNullElse(deployment.getSpec().getReplicas(), 1)
+                ? WorkloadFields.replicas(workload)
                 : Integer.parseInt(label);
         changed |= now != desired;
         desired = now;
     }
 
-    private static String hash(Pod pod) {
+    private String hash(Pod pod) {
         Map<String, String> labels = pod.getMetadata().getLabels();
-        return labels == null ? "" : labels.getOrDefault(HASH, "");
+        return labels == null
+                ? ""
+                : labels.getOrDefault(
+                        first instanceof Deployment ? "pod-template-hash" : "controller-revision-hash", "");
     }
 }

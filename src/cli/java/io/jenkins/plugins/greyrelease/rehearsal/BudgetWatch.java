@@ -1,10 +1,11 @@
 package io.jenkins.plugins.greyrelease.rehearsal;
 
-import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetSpec;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.Selector;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
 import io.jenkins.plugins.greyrelease.rehearsal.trace.BudgetSpan;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.ApiServer;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.StoredChange;
@@ -28,7 +29,7 @@ final class BudgetWatch {
 
     private final String cluster;
     private final String title;
-    private final Deployment app;
+    private final HasMetadata app;
     private final Supplier<Duration> clock;
     private final Map<String, PodDisruptionBudget> budgets = new TreeMap<>();
     private final Map<List<String>, List<BudgetSpan.Block>> blocks = new LinkedHashMap<>();
@@ -38,11 +39,11 @@ final class BudgetWatch {
     /**
      * Starts the watch.
      *
-     * @param app the current Deployment. Its pod template labels determine which PodDisruptionBudgets apply
+     * @param app the current workload. Its pod template labels determine which PodDisruptionBudgets apply
      * @param title the app's name in the report
      * @param clock supplies the virtual time since the start of the rehearsal
      */
-    BudgetWatch(ApiServer server, Deployment app, String title, Supplier<Duration> clock) {
+    BudgetWatch(ApiServer server, HasMetadata app, String title, Supplier<Duration> clock) {
         this.title = title;
         this.cluster = server.cluster();
         this.app = app;
@@ -78,7 +79,7 @@ final class BudgetWatch {
     private boolean covers(PodDisruptionBudget budget) {
         return Selector.matches(
                 budget.getSpec().getSelector(),
-                app.getSpec().getTemplate().getMetadata().getLabels());
+                WorkloadFields.template(app).getMetadata().getLabels());
     }
 
     /** Returns the names and settings of the PodDisruptionBudgets that currently cover the pods, or an empty list. */

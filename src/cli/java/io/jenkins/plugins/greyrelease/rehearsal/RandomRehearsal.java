@@ -19,6 +19,7 @@ import io.jenkins.plugins.greyrelease.simulator.SimulatedFleet;
 import io.jenkins.plugins.greyrelease.simulator.VirtualTime;
 import io.jenkins.plugins.greyrelease.simulator.fault.FaultPlan;
 import io.jenkins.plugins.greyrelease.simulator.fault.FaultSyntax;
+import io.jenkins.plugins.greyrelease.step.AppName;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -170,7 +171,7 @@ public final class RandomRehearsal {
     private FaultPlan faults() {
         ExpectedRelease expected = new ExpectedRelease(
                 RandomRelease.NAMESPACE,
-                RandomRelease.APP,
+                AppName.of(RandomRelease.APP),
                 clusters,
                 Optional.empty(),
                 Optional.of(RandomRelease.image(RandomRelease.APP, 2)),

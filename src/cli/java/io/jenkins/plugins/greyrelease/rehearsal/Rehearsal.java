@@ -1,7 +1,6 @@
 package io.jenkins.plugins.greyrelease.rehearsal;
 
 import io.jenkins.plugins.greyrelease.autoscaler.AutoscaleService;
-import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetSpec;
 import io.jenkins.plugins.greyrelease.manifest.Manifests;
@@ -17,7 +16,6 @@ import io.jenkins.plugins.greyrelease.pipeline.spi.UsageError;
 import io.jenkins.plugins.greyrelease.pipeline.steps.CommonSteps;
 import io.jenkins.plugins.greyrelease.plan.BadArgumentsException;
 import io.jenkins.plugins.greyrelease.rehearsal.invariants.Invariants;
-import io.jenkins.plugins.greyrelease.rehearsal.invariants.WatchedApp;
 import io.jenkins.plugins.greyrelease.rehearsal.scene.AssumptionSearch;
 import io.jenkins.plugins.greyrelease.rehearsal.scene.ClusterFaults;
 import io.jenkins.plugins.greyrelease.rehearsal.scene.ClusterSetup;
@@ -39,6 +37,7 @@ import io.jenkins.plugins.greyrelease.simulator.SeededIds;
 import io.jenkins.plugins.greyrelease.simulator.SimulatedCluster;
 import io.jenkins.plugins.greyrelease.simulator.SimulatedFleet;
 import io.jenkins.plugins.greyrelease.simulator.VirtualTime;
+import io.jenkins.plugins.greyrelease.simulator.apiserver.ApiServer;
 import io.jenkins.plugins.greyrelease.simulator.fault.FaultPlan;
 import io.jenkins.plugins.greyrelease.simulator.fault.FaultSpec;
 import io.jenkins.plugins.greyrelease.simulator.fault.FaultSyntax;
@@ -268,30 +267,22 @@ public final class Rehearsal {
         Map<String, ExpectedRelease> apps = new LinkedHashMap<>();
         expectedReleases.forEach(expected -> apps.putIfAbsent(expected.key(), expected));
         for (SimulatedCluster cluster : setup.fleet().clusters()) {
-            for (ExpectedRelease expectedRelease : apps.values()) {
-                AppWatch.of(
-                                cluster.server(),
-                                expectedRelease.namespace(),
-                                expectedRelease.app(),
-                                title(expectedRelease),
-                                time)
-                        .ifPresent(watch -> {
-                            recorder.watch(watch, cluster.server());
-                            invariants.watch(
-                                    cluster.server(),
-                                    new WatchedApp(
-                                            expectedRelease.namespace(), expectedRelease.app(), "0", Duration.ZERO));
-                        });
+            ApiServer server = cluster.server();
+            for (ExpectedRelease expected : apps.values()) {
+                expected.findIn(server).ifPresent(workload -> {
+                    recorder.watch(AppWatch.of(server, workload, title(expected), time), server);
+                    invariants.watchWorkload(server, workload);
+                });
             }
             expectedReleases.stream()
                     .flatMap(release -> release.followers().stream()
-                            .map(name -> new WatchedApp(release.namespace(), name, "0", Duration.ZERO)))
+                            .flatMap(
+                                    each -> server.find(each.kind().kind(), release.namespace(), each.name()).stream()))
                     .distinct()
-                    .filter(each -> !apps.containsKey(each.namespace() + "/" + each.name())
-                            && cluster.server()
-                                    .find(Kind.DEPLOYMENT, each.namespace(), each.name())
-                                    .isPresent())
-                    .forEach(each -> invariants.watch(cluster.server(), each));
+                    .filter(follower -> apps.values().stream()
+                            .flatMap(each -> each.findIn(server).stream())
+                            .noneMatch(follower::equals))
+                    .forEach(follower -> invariants.watchWorkload(server, follower));
         }
     }
 
@@ -320,8 +311,20 @@ public final class Rehearsal {
         targets.add(new Operators(time, recorder, journal, invariants, options.whenPaused()));
         FaultPlan plan = new FaultPlan(new OffsetScheduler(time, time.elapsed()), targets, recorder::fault);
         journal.onBatch(plan::batchStarted);
+        faults.forEach(this::reportInapplicableFault);
         plan.start(faults.stream().flatMap(this::forEachApp).toList());
         return plan;
+    }
+
+    private void reportInapplicableFault(FaultSpec fault) {
+        expectedReleases.stream()
+                .filter(each -> !ClusterFaults.applies(fault, each.workload().kind()))
+                .map(each -> each.workload().kind().app(each.app()))
+                .distinct()
+                .forEach(app -> recorder.mark(
+                        null,
+                        Mark.Kind.NOTE,
+                        "a fault does not apply to " + app + ", and has no effect on it: " + fault.describe()));
     }
 
     private void reportUnusedFault(FaultSpec fault) {

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.rehearsal;
 
+import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.jenkins.plugins.greyrelease.approval.Approval;
 import io.jenkins.plugins.greyrelease.picture.Mark;
 import io.jenkins.plugins.greyrelease.picture.PodSample;
@@ -70,7 +71,11 @@ final class RunRecorder implements PipelineListener {
     /** Watches an app's pods and the disruption budgets that cover them. */
     void watch(AppWatch watch, ApiServer server) {
         watches.add(watch);
-        budgets.add(new BudgetWatch(server, watch.first(), watch.title(), this::at));
+        if (watch.first() instanceof DaemonSet) {
+            trace.daemonSet(watch.title());
+        } else {
+            budgets.add(new BudgetWatch(server, watch.first(), watch.title(), this::at));
+        }
     }
 
     /**

@@ -1,9 +1,9 @@
 package io.jenkins.plugins.greyrelease.rehearsal;
 
-import io.fabric8.kubernetes.api.model.apps.Deployment;
-import io.jenkins.plugins.greyrelease.kube.Kind;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetSpec;
 import io.jenkins.plugins.greyrelease.manifest.Manifests;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadKind;
 import io.jenkins.plugins.greyrelease.plan.Problems;
 import io.jenkins.plugins.greyrelease.rehearsal.scene.ClusterFaults;
 import io.jenkins.plugins.greyrelease.rehearsal.scene.ClusterSetup;
@@ -18,11 +18,13 @@ import io.jenkins.plugins.greyrelease.simulator.fault.FaultPlan;
 import io.jenkins.plugins.greyrelease.simulator.fault.FaultSpec;
 import io.jenkins.plugins.greyrelease.simulator.fault.FaultSyntax;
 import io.jenkins.plugins.greyrelease.simulator.registry.SimulatedHttpService;
+import io.jenkins.plugins.greyrelease.step.AppName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Simulated clusters without a pipeline. All apps are running, and faults can be scheduled.
@@ -133,30 +135,35 @@ public final class StandaloneClusters {
     }
 
     private static ExpectedRelease generatedApp(String app) {
-        String name = app.substring(app.indexOf('/') + 1);
+        AppName name = AppName.of(app.substring(app.indexOf('/') + 1));
         return new ExpectedRelease(
                 app.substring(0, app.indexOf('/')),
                 name,
                 List.of(),
                 Optional.empty(),
-                Optional.of(name + ":2"),
+                Optional.of(name.name() + ":2"),
                 Optional.empty());
     }
 
     /**
-     * Returns one expected release for each pair of a Deployment and a new image, because a client might update any
-     * Deployment to any of the new images.
+     * Returns one expected release for each pair of a workload and a new image, because a client might update any
+     * workload to any of the new images.
      */
     private static List<ExpectedRelease> expectedReleases(SimulatedCluster cluster, List<String> newImages) {
         List<Optional<String>> images = newImages.isEmpty()
                 ? List.of(Optional.empty())
                 : newImages.stream().map(Optional::of).toList();
         List<ExpectedRelease> expected = new ArrayList<>();
-        for (Deployment each : cluster.server().list(Kind.DEPLOYMENT, null, null)) {
+        List<HasMetadata> workloads = Stream.of(WorkloadKind.values())
+                .flatMap(kind -> cluster.server().list(kind.kind(), null, null).stream())
+                .toList();
+        for (HasMetadata each : workloads) {
             for (Optional<String> image : images) {
                 expected.add(new ExpectedRelease(
                         each.getMetadata().getNamespace(),
-                        each.getMetadata().getName(),
+                        new AppName(
+                                WorkloadKind.of(each).orElseThrow(),
+                                each.getMetadata().getName()),
                         List.of(),
                         Optional.empty(),
                         image,

@@ -109,7 +109,7 @@ public final class HelmTemplate {
 
     private static Optional<HelmRevision> notRendered(HelmChart chart, String reason, Consumer<String> assumed) {
         assumed.accept(chart + " is not rendered, because " + reason
-                + ". The rehearsal releases a generated Deployment instead");
+                + ". The rehearsal releases a generated workload instead");
         return Optional.empty();
     }
 

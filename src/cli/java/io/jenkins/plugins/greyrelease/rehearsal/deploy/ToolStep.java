@@ -1,10 +1,11 @@
 package io.jenkins.plugins.greyrelease.rehearsal.deploy;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.jenkins.plugins.greyrelease.deploy.DeployScripts;
 import io.jenkins.plugins.greyrelease.deploy.DeployTool;
 import io.jenkins.plugins.greyrelease.deploy.HelmChart;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
 import io.jenkins.plugins.greyrelease.pipeline.plugin.UnknownFiles;
 import io.jenkins.plugins.greyrelease.pipeline.spi.CommandFiles;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepContext;
@@ -67,9 +68,9 @@ public record ToolStep(
     }
 
     /** Returns the app's pod template with a new image, or unchanged if the container for that image is ambiguous. */
-    public PodTemplateSpec withImage(Deployment app, String image) {
+    public PodTemplateSpec withImage(HasMetadata app, String image) {
         return NewTemplate.of(new ReleaseSpec.Change.Image(args.container(), image), app, List.of(), new Problems())
-                .orElse(app.getSpec().getTemplate());
+                .orElse(WorkloadFields.template(app));
     }
 
     Optional<String> values(String name) {

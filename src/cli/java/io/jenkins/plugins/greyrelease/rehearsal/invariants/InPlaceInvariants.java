@@ -42,7 +42,7 @@ public final class InPlaceInvariants implements StoredChange.Observer {
     private final Kind<?> kind;
     private final String namespace;
     private final String name;
-    private final int allowedUnavailable;
+    private int allowedUnavailable;
     private final Consumer<String> violations;
     private final Map<String, Pod> pods = new HashMap<>();
 
@@ -74,6 +74,15 @@ public final class InPlaceInvariants implements StoredChange.Observer {
         this.workload = server.get(kind, namespace, name);
         server.list(Kind.POD, namespace, null).stream().filter(this::owns).forEach(pod -> pods.put(uid(pod), pod));
         server.observe(this);
+    }
+
+    /** Sets the number of unavailable pods that the next release allows. */
+    void allow(int unavailable) {
+        allowedUnavailable = unavailable;
+    }
+
+    HasMetadata workload() {
+        return workload;
     }
 
     @Override

@@ -1,8 +1,13 @@
 package io.jenkins.plugins.greyrelease.rehearsal.invariants;
 
+import edu.umd.cs.findbugs.annotations.CheckForNull;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.jenkins.plugins.greyrelease.deploy.DeployScripts;
 import io.jenkins.plugins.greyrelease.deploy.DeployTool;
 import io.jenkins.plugins.greyrelease.deploy.HelmChart;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadKind;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.objects.KeptObject;
 import io.jenkins.plugins.greyrelease.release.workload.registry.WorkloadStrategies;
@@ -19,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
@@ -40,6 +46,9 @@ public final class Invariants {
     private final Map<SimulatedApi, Map<String, TrafficView>> traffic = new IdentityHashMap<>();
 
     private final List<WritesInvariant> writes = new ArrayList<>();
+    /** The checks of StatefulSets and DaemonSets, by cluster. */
+    private final Map<String, List<InPlaceInvariants>> inPlace = new TreeMap<>();
+
     private FailoverInvariants failovers;
 
     /**
@@ -66,6 +75,28 @@ public final class Invariants {
     public void watch(ApiServer server, WatchedApp app) {
         AppView view = new AppView(server, app, time);
         apps.add(view);
+        index(server, app.namespace()).add(view);
+    }
+
+    /** Like {@link #watch}, for any kind of workload. {@link #agreed} sets the limits. */
+    public void watchWorkload(ApiServer server, HasMetadata workload) {
+        String namespace = workload.getMetadata().getNamespace();
+        String name = workload.getMetadata().getName();
+        WorkloadKind kind = WorkloadKind.of(workload).orElseThrow();
+        if (!kind.updatesInPlace()) {
+            watch(server, new WatchedApp(namespace, name, "0", Duration.ZERO));
+            return;
+        }
+        index(server, namespace);
+        // A violation already names its cluster.
+        Consumer<String> report = text ->
+                violations.add("in-place", server.cluster(), text.substring((server.cluster() + ": ").length()));
+        inPlace.computeIfAbsent(server.cluster(), cluster -> new ArrayList<>())
+                .add(new InPlaceInvariants(server, kind.kind(), namespace, name, 1, report));
+    }
+
+    /** Starts watching a cluster and a namespace, unless they are already watched. */
+    private AppIndex index(ApiServer server, String namespace) {
         AppIndex known = servers.get(server);
         if (known == null) {
             AppIndex index = new AppIndex();
@@ -75,8 +106,8 @@ public final class Invariants {
             known = index;
             watchTraffic(server);
         }
-        known.add(view);
-        traffic.get(server).computeIfAbsent(app.namespace(), namespace -> new TrafficView(server, namespace, time));
+        traffic.get(server).computeIfAbsent(namespace, same -> new TrafficView(server, namespace, time));
+        return known;
     }
 
     /** Starts watching how failovers move the apps of these namespaces between the clusters. Call it once. */
@@ -152,6 +183,9 @@ public final class Invariants {
         if (spec.change().code().orElse(null) instanceof ReleaseSpec.Change.PerCluster) {
             identity.perCluster();
         }
+        inPlace.getOrDefault(cluster, List.of()).stream()
+                .filter(each -> each.workload() instanceof DaemonSet && isReleasedBy(spec, cluster, each.workload()))
+                .forEach(each -> each.allow(allowedUnavailable(spec, each.workload())));
         apps.stream()
                 .filter(view -> view.cluster().equals(cluster)
                         && view.app().namespace().equals(spec.namespace())
@@ -166,22 +200,44 @@ public final class Invariants {
                         spec.timing().minReady().orElse(Duration.ZERO))));
     }
 
-    /** Whether the Deployment is the release's app, or can be released together with it. */
-    private static boolean isReleasedBy(ReleaseSpec spec, AppView view) {
-        String name = view.app().name();
-        return name.equals(spec.app())
-                || spec.change().in(view.cluster()) instanceof ReleaseSpec.Change.Apply apply
-                        && apply.manifests().app(name).isPresent()
-                || spec.change().in(view.cluster()) instanceof ReleaseSpec.Change.Delegated delegated
-                        && isDeployedBy(delegated.tool(), view)
-                || spec.isRollback()
-                        && ManifestWrites.appliedBy(view.stable().orElse(null)).startsWith(spec.app() + "/");
+    /** Rounds a percentage up, as the DaemonSet controller does. */
+    private static int allowedUnavailable(ReleaseSpec spec, HasMetadata daemonSet) {
+        String amount = WorkloadStrategies.ALL
+                .of(daemonSet)
+                .limits(spec, daemonSet)
+                .surgeLimits()
+                .maxUnavailable();
+        int number = Integer.parseInt(amount.replace("%", ""));
+        return Math.max(1, amount.endsWith("%") ? (number * WorkloadFields.replicas(daemonSet) + 99) / 100 : number);
     }
 
-    private static boolean isDeployedBy(DeployTool tool, AppView view) {
+    private static boolean isReleasedBy(ReleaseSpec spec, AppView view) {
+        return isReleasedBy(spec, view.cluster(), view.first())
+                || spec.isRollback() && wasAppliedBy(spec, view.stable().orElse(null));
+    }
+
+    /** Whether the workload is the release's app, or can be released together with it. */
+    private static boolean isReleasedBy(ReleaseSpec spec, String cluster, HasMetadata workload) {
+        String name = workload.getMetadata().getName();
+        return workload.getMetadata().getNamespace().equals(spec.namespace())
+                && (name.equals(spec.app())
+                        || spec.change().in(cluster) instanceof ReleaseSpec.Change.Apply apply
+                                && apply.manifests().app(name).isPresent()
+                        || spec.change().in(cluster) instanceof ReleaseSpec.Change.Delegated delegated
+                                && isDeployedBy(delegated.tool(), workload)
+                        || spec.isRollback() && wasAppliedBy(spec, workload));
+    }
+
+    private static boolean wasAppliedBy(ReleaseSpec spec, @CheckForNull HasMetadata workload) {
+        return ManifestWrites.appliedBy(workload).startsWith(spec.app() + "/");
+    }
+
+    private static boolean isDeployedBy(DeployTool tool, HasMetadata workload) {
         return tool instanceof HelmChart chart
-                ? KeptObject.belongsTo(chart.release(), view.first())
-                : ((DeployScripts) tool).workloads().contains(view.app().name());
+                ? KeptObject.belongsTo(chart.release(), workload)
+                : ((DeployScripts) tool)
+                        .workloads()
+                        .contains(workload.getMetadata().getName());
     }
 
     /**

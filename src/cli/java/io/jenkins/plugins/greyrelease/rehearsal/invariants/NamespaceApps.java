@@ -74,6 +74,7 @@ final class NamespaceApps {
         }
         Map<String, String> labels = set.getSpec().getTemplate().getMetadata().getLabels();
         return releasing.values().stream()
+                .filter(deployments::containsKey)
                 .filter(app -> Selector.matches(deployments.get(app).getSpec().getSelector(), labels))
                 .findFirst()
                 .orElse(name(set));

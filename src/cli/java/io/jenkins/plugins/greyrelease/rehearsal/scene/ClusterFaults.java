@@ -5,6 +5,8 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceQuotaBuilder;
 import io.jenkins.plugins.greyrelease.kube.DeleteOptions;
 import io.jenkins.plugins.greyrelease.kube.Kind;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadKind;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import io.jenkins.plugins.greyrelease.simulator.SimulatedCluster;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.ApiServer;
@@ -68,16 +70,22 @@ public final class ClusterFaults implements FaultTarget {
             return quota(quota.pods());
         } else if (fault instanceof FaultSpec.Edit edit) {
             releases.stream()
-                    .map(ExpectedRelease::key)
+                    .filter(release -> edit.app().map(release.key()::equals).orElse(true))
+                    .map(release -> new ExternalEdit(
+                            cluster.server(), release.workload().kind(), release.namespace(), release.app()))
                     .distinct()
-                    .filter(key -> edit.app().map(key::equals).orElse(true))
-                    .forEach(key -> new ExternalEdit(cluster.server(), key).apply(edit));
+                    .forEach(each -> each.apply(edit));
             return () -> {};
         } else if (fault instanceof FaultSpec.LoadSpike spike) {
             load(spike.factor());
             return () -> load(1);
         }
         throw new IllegalArgumentException("unsupported fault: " + fault);
+    }
+
+    /** Whether a fault can affect a kind of workload. Only a Deployment has a canary, for example. */
+    public static boolean applies(FaultSpec fault, WorkloadKind kind) {
+        return !(fault instanceof FaultSpec.Edit edit) || ExternalEdit.applies(edit, kind);
     }
 
     private static ImageBehaviour broken(ImageBehaviour behaviour, FaultSpec.BrokenImage broken) {
@@ -143,14 +151,9 @@ public final class ClusterFaults implements FaultTarget {
 
     private List<Pod> podsOf(ExpectedRelease release) {
         ApiServer server = cluster.server();
-        return server.find(Kind.DEPLOYMENT, release.namespace(), release.app()).stream()
-                .flatMap(deployment ->
-                        server
-                                .list(
-                                        Kind.POD,
-                                        release.namespace(),
-                                        deployment.getSpec().getSelector())
-                                .stream())
+        return release.findIn(server).stream()
+                .flatMap(workload ->
+                        server.list(Kind.POD, release.namespace(), WorkloadFields.selector(workload)).stream())
                 .toList();
     }
 

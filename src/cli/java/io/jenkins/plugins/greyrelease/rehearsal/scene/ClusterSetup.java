@@ -7,6 +7,8 @@ import io.jenkins.plugins.greyrelease.kube.fleet.ClusterSelection;
 import io.jenkins.plugins.greyrelease.kube.fleet.ClusterSpec;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetSpec;
 import io.jenkins.plugins.greyrelease.manifest.Manifests;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadKind;
 import io.jenkins.plugins.greyrelease.plan.Problems;
 import io.jenkins.plugins.greyrelease.rehearsal.deploy.ToolStep;
 import io.jenkins.plugins.greyrelease.release.preflight.ManagingTool;
@@ -14,6 +16,7 @@ import io.jenkins.plugins.greyrelease.simulator.SimulatedCluster;
 import io.jenkins.plugins.greyrelease.simulator.SimulatedFleet;
 import io.jenkins.plugins.greyrelease.simulator.VirtualTime;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.ApiServer;
+import io.jenkins.plugins.greyrelease.step.AppName;
 import io.jenkins.plugins.greyrelease.step.disruption.NodeMaintenanceArgs;
 import io.jenkins.plugins.greyrelease.step.failover.ClusterFailoverArgs;
 import java.time.Duration;
@@ -66,6 +69,7 @@ public record ClusterSetup(
         SimulatedCharts charts = new SimulatedCharts(manifests);
         List<ExpectedRelease> releases = withCharts(simulated, specs, found.releases(), charts);
         prepareNodes(simulated, specs, found.drained(), time, remarks);
+        releases.forEach(release -> labelNodes(simulated, specs, release, remarks));
         List<String> assumed = new ArrayList<>();
         manifests.ifPresentOrElse(
                 all -> {
@@ -195,6 +199,14 @@ public record ClusterSetup(
                 .forEach(spec -> RebootedNodes.in(fleet.cluster(spec.name()), time));
     }
 
+    private static void labelNodes(
+            SimulatedFleet fleet, List<ClusterSpec> specs, ExpectedRelease release, List<String> remarks) {
+        for (ClusterSpec spec : selected(specs, release.clusters())) {
+            GeneratedNodes.label(fleet.cluster(spec.name()), spec.simulate(), release.workload())
+                    .forEach(remark -> remarks.add(spec.name() + ": " + remark));
+        }
+    }
+
     private static void generateNodes(
             SimulatedFleet fleet, List<ClusterSpec> specs, NodeMaintenanceArgs drain, List<String> remarks) {
         for (ClusterSpec spec : selected(specs, drain.clusters())) {
@@ -243,10 +255,18 @@ public record ClusterSetup(
             needEarlierVersion.forEach((key, app) ->
                     app.moveTo(fleet.cluster(key.substring(0, key.indexOf('/'))).server(), app.name() + ":current"));
         }
-        if (!releases.isEmpty()) {
+        Map<Boolean, String> names = releases.stream()
+                .map(each -> new AppName(each.workload().kind(), each.app()))
+                .distinct()
+                .collect(Collectors.partitioningBy(
+                        app -> app.kind() == WorkloadKind.DAEMON_SET,
+                        Collectors.mapping(AppName::toString, Collectors.joining(", "))));
+        if (!names.get(false).isEmpty()) {
             remarks.add("no manifests were specified. Simulating " + GeneratedApp.PODS
-                    + " pods, a Service and a PodDisruptionBudget in each cluster for "
-                    + releases.stream().map(ExpectedRelease::app).distinct().collect(Collectors.joining(", ")));
+                    + " pods, a Service and a PodDisruptionBudget in each cluster for " + names.get(false));
+        }
+        if (!names.get(true).isEmpty()) {
+            remarks.add("no manifests were specified. Simulating one pod on each node for " + names.get(true));
         }
     }
 
@@ -336,16 +356,20 @@ public record ClusterSetup(
                 .map(GeneratedApp::imageBefore)
                 .orElse(release.app() + ":before");
         String container = release.manifest()
-                .map(deployment -> deployment
-                        .getSpec()
-                        .getTemplate()
+                .map(workload -> WorkloadFields.template(workload)
                         .getSpec()
                         .getContainers()
                         .get(0)
                         .getName())
                 .or(release::container)
                 .orElse(release.app());
-        return new GeneratedApp(release.namespace(), release.app(), container, image, release.requiredConfigMap());
+        return new GeneratedApp(
+                release.workload().kind(),
+                release.namespace(),
+                release.app(),
+                container,
+                image,
+                release.requiredConfigMap());
     }
 
     private static String unsettled(SimulatedFleet fleet) {

@@ -1,6 +1,6 @@
 package io.jenkins.plugins.greyrelease.rehearsal.scene;
 
-import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.manifest.ClusterPath;
 import io.jenkins.plugins.greyrelease.manifest.ManifestException;
@@ -28,6 +28,7 @@ import io.jenkins.plugins.greyrelease.rehearsal.deploy.ToolStep;
 import io.jenkins.plugins.greyrelease.release.Configuration;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.simulator.VirtualTime;
+import io.jenkins.plugins.greyrelease.step.AppName;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.StepTask;
 import io.jenkins.plugins.greyrelease.step.capacity.CapacityAdviceArgs;
@@ -174,7 +175,12 @@ public final class Discovery {
     private static ExpectedRelease running(StepTask task, String app) {
         String namespace = task.namespace().isEmpty() ? "default" : task.namespace();
         return new ExpectedRelease(
-                namespace, app, task.clusters(), Optional.empty(), Optional.of(app + ":2"), Optional.empty());
+                namespace,
+                AppName.of(app),
+                task.clusters(),
+                Optional.empty(),
+                Optional.of(app + ":2"),
+                Optional.empty());
     }
 
     private static StepRegistry registry(List<ExpectedRelease> releases, List<StepTask> tasks) {
@@ -188,7 +194,7 @@ public final class Discovery {
                     RollbackArgs args = RollbackArgs.from(given);
                     releases.add(new ExpectedRelease(
                             args.namespace(),
-                            args.app(),
+                            args.appName(),
                             args.clusters(),
                             Optional.empty(),
                             Optional.empty(),
@@ -247,10 +253,7 @@ public final class Discovery {
             return release(
                     context,
                     args,
-                    change.manifests()
-                            .app(args.app())
-                            .filter(Deployment.class::isInstance)
-                            .map(Deployment.class::cast),
+                    change.manifests().app(args.app()),
                     InitialObjects.before(cluster, change, args.image()));
         } catch (ManifestException | BadArgumentsException e) {
             // The step reports the error, unless the directory matches the path without belonging to a cluster.
@@ -258,13 +261,11 @@ public final class Discovery {
         }
     }
 
-    private static Optional<Deployment> manifest(StepContext context, CanaryBatchArgs args, String path) {
+    private static Optional<HasMetadata> manifest(StepContext context, CanaryBatchArgs args, String path) {
         Optional<String> text = read(context, path);
         try {
             return text.map(each -> NewDeployment.read(
-                            path, each, args.namespace(), args.workload().kind(), args.app()))
-                    .filter(Deployment.class::isInstance)
-                    .map(Deployment.class::cast);
+                    path, each, args.namespace(), args.workload().kind(), args.app()));
         } catch (ManifestException | BadArgumentsException e) {
             if (args.manifest().filter(path::equals).isPresent()) {
                 throw e;
@@ -275,10 +276,11 @@ public final class Discovery {
     }
 
     private static ExpectedRelease release(
-            StepContext context, CanaryBatchArgs args, Optional<Deployment> manifest, InitialObjects initial) {
+            StepContext context, CanaryBatchArgs args, Optional<HasMetadata> manifest, InitialObjects initial) {
         return new ExpectedRelease(
                 args.namespace(),
                 args.app(),
+                args.workload(),
                 args.clusters(),
                 args.container().or(() -> container(context, args)),
                 args.image(),

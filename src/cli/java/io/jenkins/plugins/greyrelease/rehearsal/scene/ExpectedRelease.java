@@ -1,11 +1,17 @@
 package io.jenkins.plugins.greyrelease.rehearsal.scene;
 
 import io.fabric8.kubernetes.api.model.Container;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.jenkins.plugins.greyrelease.deploy.HelmChart;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadKind;
 import io.jenkins.plugins.greyrelease.rehearsal.deploy.ToolStep;
+import io.jenkins.plugins.greyrelease.release.WorkloadPolicy;
+import io.jenkins.plugins.greyrelease.simulator.apiserver.ApiServer;
+import io.jenkins.plugins.greyrelease.step.AppName;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -14,7 +20,7 @@ import java.util.stream.Stream;
  * @param clusters names or {@code label:value} selectors; if empty, all clusters that run the app
  * @param container the container whose image changes, if the step specifies it
  * @param image the new image; empty if the step has a manifest or rolls back
- * @param manifest the new Deployment, if the step has a manifest
+ * @param manifest the new workload, if the step has a manifest
  * @param routes the routes whose weights the step sets, each in the form {@code HTTPRoute/cart}
  * @param hasConfigOrPatch whether the step releases configuration, a patch or all objects of the app. In that case, the
  *     image may stay the same
@@ -26,10 +32,11 @@ import java.util.stream.Stream;
 public record ExpectedRelease(
         String namespace,
         String app,
+        WorkloadPolicy workload,
         List<String> clusters,
         Optional<String> container,
         Optional<String> image,
-        Optional<Deployment> manifest,
+        Optional<HasMetadata> manifest,
         List<String> routes,
         boolean hasConfigOrPatch,
         Optional<String> requiredConfigMap,
@@ -43,14 +50,15 @@ public record ExpectedRelease(
     /** Creates a release that changes only the image or the manifest. */
     public ExpectedRelease(
             String namespace,
-            String app,
+            AppName app,
             List<String> clusters,
             Optional<String> container,
             Optional<String> image,
-            Optional<Deployment> manifest) {
+            Optional<HasMetadata> manifest) {
         this(
                 namespace,
-                app,
+                app.name(),
+                WorkloadPolicy.DEFAULT.with(app.kind()),
                 clusters,
                 container,
                 image,
@@ -67,13 +75,17 @@ public record ExpectedRelease(
         return namespace + "/" + app;
     }
 
+    /** Returns the app's workload, or empty if the cluster does not have it. */
+    public Optional<HasMetadata> findIn(ApiServer server) {
+        return server.find(workload.kind().kind(), namespace, app);
+    }
+
     /** The images that the release introduces. */
     public List<String> newImages() {
         return image.map(List::of)
-                .or(() ->
-                        manifest.map(deployment -> deployment.getSpec().getTemplate().getSpec().getContainers().stream()
-                                .map(Container::getImage)
-                                .toList()))
+                .or(() -> manifest.map(each -> WorkloadFields.template(each).getSpec().getContainers().stream()
+                        .map(Container::getImage)
+                        .toList()))
                 .orElse(List.of());
     }
 
@@ -86,10 +98,11 @@ public record ExpectedRelease(
         return tool.map(ToolStep::tool).filter(HelmChart.class::isInstance).map(HelmChart.class::cast);
     }
 
-    ExpectedRelease with(Deployment rendered, InitialObjects earlier) {
+    ExpectedRelease with(HasMetadata rendered, InitialObjects earlier) {
         return new ExpectedRelease(
                 namespace,
                 app,
+                workload,
                 clusters,
                 container,
                 image,
@@ -101,14 +114,19 @@ public record ExpectedRelease(
                 tool);
     }
 
-    /** Returns the other Deployments that the release can change. */
-    public List<String> followers() {
+    /** Returns the other workloads that the release can change. */
+    public List<AppName> followers() {
         return Stream.concat(
-                        tool.stream().flatMap(step -> step.workloads().stream()),
+                        tool.stream()
+                                .flatMap(step -> step.workloads().stream())
+                                .map(name -> new AppName(WorkloadKind.DEPLOYMENT, name)),
                         initial.objects().stream()
-                                .filter(Deployment.class::isInstance)
-                                .map(each -> each.getMetadata().getName()))
-                .filter(name -> !name.equals(app))
+                                .flatMap(
+                                        each -> WorkloadKind.of(each)
+                                                .map(kind -> new AppName(
+                                                        kind, each.getMetadata().getName()))
+                                                .stream()))
+                .filter(Predicate.not(new AppName(workload.kind(), app)::equals))
                 .toList();
     }
 }

@@ -1,9 +1,12 @@
 package io.jenkins.plugins.greyrelease.rehearsal.scene;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
-import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.jenkins.plugins.greyrelease.kube.Kind;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadKind;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.simulator.SimulatedCluster;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.ApiServer;
@@ -11,45 +14,38 @@ import io.jenkins.plugins.greyrelease.simulator.fault.FaultSpec;
 import java.util.function.UnaryOperator;
 
 /** Simulates a user who edits an app with kubectl during a release. An edit of a missing object has no effect. */
-final class ExternalEdit {
-    private final ApiServer server;
-    private final String namespace;
-    private final String app;
-
-    /** @param key the app as {@code namespace/name} */
-    ExternalEdit(ApiServer server, String key) {
-        this.server = server;
-        this.namespace = key.substring(0, key.indexOf('/'));
-        this.app = key.substring(key.indexOf('/') + 1);
+record ExternalEdit(ApiServer server, WorkloadKind kind, String namespace, String app) {
+    static boolean applies(FaultSpec.Edit edit, WorkloadKind kind) {
+        return switch (edit.kind()) {
+            case PAUSE, DELETE_CANARY -> kind == WorkloadKind.DEPLOYMENT;
+            case SCALE, HPA_MAX, HPA_DELETE -> kind != WorkloadKind.DAEMON_SET;
+            default -> true;
+        };
     }
 
     void apply(FaultSpec.Edit edit) {
+        if (!applies(edit, kind)) {
+            return;
+        }
         switch (edit.kind()) {
-            case SCALE ->
-                stable(deployment ->
-                        deployment.editSpec().withReplicas(edit.number()).endSpec());
+            case SCALE -> stable(workload -> WorkloadFields.withReplicas(workload, edit.number()));
             case IMAGE ->
-                stable(deployment -> deployment
-                        .editSpec()
-                        .editTemplate()
-                        .editSpec()
+                template(template -> template.editSpec()
                         .editFirstContainer()
                         .withImage(app + ":somebody-elses")
                         .endContainer()
-                        .endSpec()
-                        .endTemplate()
                         .endSpec());
             case LABELS ->
-                stable(deployment -> deployment
-                        .editSpec()
-                        .editTemplate()
-                        .editMetadata()
+                template(template -> template.editMetadata()
                         .addToLabels("edited-by", "somebody-else")
-                        .endMetadata()
-                        .endTemplate()
-                        .endSpec());
+                        .endMetadata());
             case PAUSE ->
-                stable(deployment -> deployment.editSpec().withPaused(true).endSpec());
+                stable(workload -> ((Deployment) workload)
+                        .edit()
+                        .editSpec()
+                        .withPaused(true)
+                        .endSpec()
+                        .build());
             case DELETE -> deleteAll(false);
             case DELETE_CANARY -> deleteAll(true);
             case HPA_MAX ->
@@ -66,23 +62,25 @@ final class ExternalEdit {
         }
     }
 
-    private void stable(UnaryOperator<DeploymentBuilder> change) {
-        server.find(Kind.DEPLOYMENT, namespace, app)
-                .ifPresent(deployment -> server.update(
-                        SimulatedCluster.OWNER,
-                        Kind.DEPLOYMENT,
-                        change.apply(deployment.edit()).build()));
+    private void template(UnaryOperator<PodTemplateSpecBuilder> change) {
+        stable(workload -> WorkloadFields.withTemplate(
+                workload, change.apply(WorkloadFields.template(workload).edit()).build()));
+    }
+
+    private void stable(UnaryOperator<HasMetadata> change) {
+        server.find(kind.kind(), namespace, app)
+                .ifPresent(workload -> server.update(SimulatedCluster.OWNER, kind.kind(), change.apply(workload)));
     }
 
     private void deleteAll(boolean canary) {
-        server.list(Kind.DEPLOYMENT, namespace, null).stream()
-                .filter(deployment -> canary
-                        ? isCanary(deployment)
-                        : deployment.getMetadata().getName().equals(app))
-                .forEach(deployment -> server.deleteIfPresent(SimulatedCluster.OWNER, Kind.DEPLOYMENT, deployment));
+        server.list(kind.kind(), namespace, null).stream()
+                .filter(workload -> canary
+                        ? isCanary(workload)
+                        : workload.getMetadata().getName().equals(app))
+                .forEach(workload -> server.deleteIfPresent(SimulatedCluster.OWNER, kind.kind(), workload));
     }
 
-    private boolean isCanary(Deployment deployment) {
+    private boolean isCanary(HasMetadata deployment) {
         var labels = deployment.getMetadata().getLabels();
         return labels != null
                 && "canary".equals(labels.get(ReleaseLabels.TRACK))

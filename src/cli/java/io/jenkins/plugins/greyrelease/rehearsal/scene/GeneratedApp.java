@@ -3,30 +3,38 @@ package io.jenkins.plugins.greyrelease.rehearsal.scene;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.IntOrString;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
+import io.fabric8.kubernetes.api.model.apps.DaemonSetBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
+import io.fabric8.kubernetes.api.model.apps.DeploymentSpec;
+import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetBuilder;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.manifest.ObjectContent;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadKind;
 import io.jenkins.plugins.greyrelease.release.objects.ObjectKinds;
 import io.jenkins.plugins.greyrelease.simulator.SimulatedCluster;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.ApiServer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * An app that is generated because a Jenkinsfile refers to it and no manifest defines it. The app has ten pods, a
- * Service and a PodDisruptionBudget. Each pod requests 100m of CPU and 128Mi of memory, so that autoscalers can be
- * rehearsed.
+ * Service and a PodDisruptionBudget, except that a DaemonSet has one pod on each node and no other objects. Each pod
+ * requests 100m of CPU and 128Mi of memory, so that autoscalers can be rehearsed.
  *
  * @param name the name of all the app's objects
  * @param container the name of the only container
  * @param configMap a ConfigMap that the pods read, if any
  */
-public record GeneratedApp(String namespace, String name, String container, String image, Optional<String> configMap) {
+public record GeneratedApp(
+        WorkloadKind kind, String namespace, String name, String container, String image, Optional<String> configMap) {
     /** The number of pods of a generated app. */
     static final int PODS = 10;
 
@@ -34,9 +42,9 @@ public record GeneratedApp(String namespace, String name, String container, Stri
     private static final int MAX_LABEL_LENGTH = 63;
     private static final String VOLUME = "config";
 
-    /** Creates an app whose pods read no ConfigMap. */
+    /** Creates a Deployment whose pods read no ConfigMap. */
     public GeneratedApp(String namespace, String name, String container, String image) {
-        this(namespace, name, container, image, Optional.empty());
+        this(WorkloadKind.DEPLOYMENT, namespace, name, container, image, Optional.empty());
     }
 
     /**
@@ -67,10 +75,13 @@ public record GeneratedApp(String namespace, String name, String container, Stri
                         server.create(SimulatedCluster.OWNER, ObjectKinds.kindOf(ObjectContent.of(each)), each));
     }
 
-    /** Returns the Deployment, the Service and the PodDisruptionBudget. */
+    /** Returns the workload and its other objects. */
     List<HasMetadata> objects() {
+        if (kind == WorkloadKind.DAEMON_SET) {
+            return List.of(workload());
+        }
         return List.of(
-                deployment(),
+                workload(),
                 new ServiceBuilder()
                         .withNewMetadata()
                         .withNamespace(namespace)
@@ -105,26 +116,22 @@ public record GeneratedApp(String namespace, String name, String container, Stri
 
     /** Changes the image as the app's owner would, which starts a rolling update. */
     public void moveTo(ApiServer server, String newImage) {
-        Deployment now = server.get(Kind.DEPLOYMENT, namespace, name);
-        server.update(
-                SimulatedCluster.OWNER,
-                Kind.DEPLOYMENT,
-                now.edit()
-                        .editSpec()
-                        .editTemplate()
-                        .editSpec()
-                        .editFirstContainer()
-                        .withImage(newImage)
-                        .endContainer()
-                        .endSpec()
-                        .endTemplate()
-                        .endSpec()
-                        .build());
+        HasMetadata now = server.get(kind.kind(), namespace, name);
+        PodTemplateSpec template = WorkloadFields.template(now)
+                .edit()
+                .editSpec()
+                .editFirstContainer()
+                .withImage(newImage)
+                .endContainer()
+                .endSpec()
+                .build();
+        server.update(SimulatedCluster.OWNER, kind.kind(), WorkloadFields.withTemplate(now, template));
     }
 
-    /** Whether the cluster already has a Deployment with this name. */
+    /** Whether the cluster already has a workload of any kind with this name. */
     boolean isIn(ApiServer server) {
-        return server.find(Kind.DEPLOYMENT, namespace, name).isPresent();
+        return Stream.of(WorkloadKind.values())
+                .anyMatch(each -> server.find(each.kind(), namespace, name).isPresent());
     }
 
     private Map<String, String> labels() {
@@ -141,7 +148,33 @@ public record GeneratedApp(String namespace, String name, String container, Stri
                 .replaceFirst("-+$", "");
     }
 
-    Deployment deployment() {
+    HasMetadata workload() {
+        Deployment deployment = deployment();
+        DeploymentSpec spec = deployment.getSpec();
+        return switch (kind) {
+            case DEPLOYMENT -> deployment;
+            case STATEFUL_SET ->
+                new StatefulSetBuilder()
+                        .withMetadata(deployment.getMetadata())
+                        .withNewSpec()
+                        .withReplicas(PODS)
+                        .withServiceName(service())
+                        .withSelector(spec.getSelector())
+                        .withTemplate(spec.getTemplate())
+                        .endSpec()
+                        .build();
+            case DAEMON_SET ->
+                new DaemonSetBuilder()
+                        .withMetadata(deployment.getMetadata())
+                        .withNewSpec()
+                        .withSelector(spec.getSelector())
+                        .withTemplate(spec.getTemplate())
+                        .endSpec()
+                        .build();
+        };
+    }
+
+    private Deployment deployment() {
         Deployment plain = plain();
         return configMap
                 .map(map -> plain.edit()

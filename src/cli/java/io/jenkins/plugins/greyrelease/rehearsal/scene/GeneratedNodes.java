@@ -3,6 +3,7 @@ package io.jenkins.plugins.greyrelease.rehearsal.scene;
 import io.fabric8.kubernetes.api.model.Node;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.fleet.ClusterSpec;
+import io.jenkins.plugins.greyrelease.release.WorkloadPolicy;
 import io.jenkins.plugins.greyrelease.simulator.SimulatedCluster;
 import io.jenkins.plugins.greyrelease.simulator.controllers.node.SimulatedNodes;
 import java.util.ArrayList;
@@ -45,6 +46,36 @@ final class GeneratedNodes {
             }
         }
         return added;
+    }
+
+    /**
+     * Gives existing nodes the labels that the release of a DaemonSet selects, unless a node already has them.
+     *
+     * @return descriptions of the changes
+     */
+    static List<String> label(SimulatedCluster cluster, ClusterSpec.Simulate machines, WorkloadPolicy policy) {
+        List<Node> nodes = cluster.server().list(Kind.NODE, null, null);
+        List<String> names = cluster.nodes().names();
+        List<String> remarks = new ArrayList<>();
+        policy.topologyKey()
+                .filter(key -> nodes.stream()
+                        .noneMatch(node -> node.getMetadata().getLabels().containsKey(key)))
+                .ifPresent(key -> {
+                    for (int i = 0; i < names.size(); i++) {
+                        cluster.nodes().label(names.get(i), key, "group-" + (i % machines.racks() + 1));
+                    }
+                    remarks.add(
+                            "no node has the label " + key + " of 'topologyKey'. Simulating one value for each rack");
+                });
+        if (!policy.firstNodes().isEmpty()
+                && nodes.stream()
+                        .noneMatch(node -> policy.isFirst(node.getMetadata().getLabels()))) {
+            List<String> first = names.stream().limit(NODES_PER_LABEL).toList();
+            first.forEach(name -> labels(String.join(",", policy.firstNodes()))
+                    .forEach((key, value) -> cluster.nodes().label(name, key, value)));
+            remarks.add("no node has the labels of 'firstNodes'. Simulating them on " + String.join(", ", first));
+        }
+        return remarks;
     }
 
     private static Map<String, String> labels(String term) {

@@ -2,7 +2,6 @@ package io.jenkins.plugins.greyrelease.rehearsal.scene;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.manifest.KnownKinds;
@@ -10,6 +9,7 @@ import io.jenkins.plugins.greyrelease.manifest.ManifestSet;
 import io.jenkins.plugins.greyrelease.manifest.Manifests;
 import io.jenkins.plugins.greyrelease.manifest.PodTemplateField;
 import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadKind;
 import io.jenkins.plugins.greyrelease.release.PodImages;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.simulator.SimulatedCluster;
@@ -34,7 +34,7 @@ public record InitialObjects(Optional<String> cluster, List<HasMetadata> objects
 
     /**
      * Derives the earlier version. The released image gets the tag {@code before}. If the step sets no image, the
-     * containers of the app's Deployment get that tag.
+     * containers of the app's workload get that tag.
      */
     static InitialObjects before(Optional<String> cluster, ReleaseSpec.Change.Apply change, Optional<String> image) {
         HasMetadata app = change.manifests().app(change.app()).orElseThrow();
@@ -49,10 +49,10 @@ public record InitialObjects(Optional<String> cluster, List<HasMetadata> objects
     }
 
     /**
-     * Derives the earlier version of a chart. If the step sets no image, the Deployments with the app's image change.
+     * Derives the earlier version of a chart. If the step sets no image, the workloads with the app's image change.
      */
-    static InitialObjects ofChart(String cluster, ManifestSet chart, Deployment app, Optional<String> image) {
-        List<String> released = PodImages.of(app.getSpec().getTemplate()).stream()
+    static InitialObjects ofChart(String cluster, ManifestSet chart, HasMetadata app, Optional<String> image) {
+        List<String> released = PodImages.of(WorkloadFields.template(app)).stream()
                 .filter(each -> image.isEmpty() || PodImages.path(each).equals(PodImages.path(image.get())))
                 .toList();
         return new InitialObjects(
@@ -60,7 +60,9 @@ public record InitialObjects(Optional<String> cluster, List<HasMetadata> objects
                 earlier(
                         chart,
                         released,
-                        each -> image.isPresent() ? ManifestSet.isWorkload(each) : each instanceof Deployment));
+                        each -> image.isPresent()
+                                ? ManifestSet.isWorkload(each)
+                                : WorkloadKind.of(each).isPresent()));
     }
 
     private static List<HasMetadata> earlier(ManifestSet set, List<String> released, Predicate<HasMetadata> mayChange) {

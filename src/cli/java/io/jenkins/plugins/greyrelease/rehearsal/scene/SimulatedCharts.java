@@ -2,7 +2,6 @@ package io.jenkins.plugins.greyrelease.rehearsal.scene;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.jenkins.plugins.greyrelease.deploy.DeployException;
 import io.jenkins.plugins.greyrelease.deploy.HelmChart;
 import io.jenkins.plugins.greyrelease.deploy.HelmRevision;
@@ -52,9 +51,13 @@ public final class SimulatedCharts {
                 + Hashes.sha256(((HelmChart) step.tool()).arguments().toString())
                         .substring(0, 6);
         GeneratedApp app = new GeneratedApp(
-                args.namespace(), args.app(), args.container().orElse(args.app()), image.orElse(args.app() + tag));
-        List<HasMetadata> objects = specified(app.deployment())
-                .map(Deployment.class::cast)
+                args.workload().kind(),
+                args.namespace(),
+                args.app(),
+                args.container().orElse(args.app()),
+                image.orElse(args.app() + tag),
+                Optional.empty());
+        List<HasMetadata> objects = specified(app.workload())
                 .map(own -> List.of(PodTemplateField.replaced(
                         own,
                         template -> step.withImage(
@@ -89,9 +92,8 @@ public final class SimulatedCharts {
                     render(release.tool().orElseThrow(), chart, server, release.image(), text -> {})
                             .objects());
             return rendered.app(release.app())
-                    .filter(app -> app instanceof Deployment
+                    .filter(app -> release.workload().kind().kind().type().isInstance(app)
                             && !PodTemplateField.containers(app).isEmpty())
-                    .map(Deployment.class::cast)
                     .map(app ->
                             release.with(app, InitialObjects.ofChart(server.cluster(), rendered, app, release.image())))
                     .orElse(release);

@@ -10,6 +10,7 @@ import io.jenkins.plugins.greyrelease.image.build.ImageLocation;
 import io.jenkins.plugins.greyrelease.image.registry.DistributionRegistry;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetSpec.RegistrySpec;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
 import io.jenkins.plugins.greyrelease.plan.Problems;
 import io.jenkins.plugins.greyrelease.runtime.Ids;
 import io.jenkins.plugins.greyrelease.runtime.NameSuggestions;
@@ -24,6 +25,7 @@ import io.jenkins.plugins.greyrelease.simulator.registry.SimulatedNetwork;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Fakes for the registries of a fleet, accessed through the same client code as real registries. */
 public final class SimulatedRegistries {
@@ -92,8 +94,9 @@ public final class SimulatedRegistries {
                             upstream -> upstream.replicate(ReplicationPolicy.push(ASSUMED, named(spec.name()), "**")));
         }
         for (SimulatedCluster cluster : fleet.clusters()) {
-            cluster.server().list(Kind.REPLICA_SET, null, null).stream()
-                    .flatMap(each -> each.getSpec().getTemplate().getSpec().getContainers().stream())
+            Stream.of(Kind.REPLICA_SET, Kind.STATEFUL_SET, Kind.DAEMON_SET)
+                    .flatMap(kind -> cluster.server().list(kind.untyped(), null, null).stream())
+                    .flatMap(each -> WorkloadFields.template(each).getSpec().getContainers().stream())
                     .forEach(container -> put(container.getImage(), true));
         }
         found.releases().stream()

@@ -121,9 +121,10 @@ final class BudgetFindings {
         Map<String, Set<String>> without = new LinkedHashMap<>();
         for (String cluster : trace.clusters()) {
             for (String app : trace.appsIn(cluster)) {
-                if (trace.budgets().stream()
-                        .noneMatch(each ->
-                                each.cluster().equals(cluster) && each.app().equals(app))) {
+                if (!trace.simulation().daemonSets().contains(app)
+                        && trace.budgets().stream()
+                                .noneMatch(each -> each.cluster().equals(cluster)
+                                        && each.app().equals(app))) {
                     without.computeIfAbsent(app, key -> new TreeSet<>()).add(cluster);
                 }
             }

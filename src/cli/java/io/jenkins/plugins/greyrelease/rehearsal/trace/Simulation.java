@@ -8,6 +8,7 @@ import java.util.List;
  * @param seed the seed for all randomness
  * @param replay the command that reproduces this trace
  * @param events the number of simulated events. All invariants were checked after each event
+ * @param daemonSets the apps that are DaemonSets, whose pods a node drain does not evict
  * @param violations the violated invariants; expected to be empty
  */
 public record Simulation(
@@ -16,11 +17,13 @@ public record Simulation(
         long events,
         List<AssumedAnswer> assumptions,
         List<BudgetSpan> budgets,
+        List<String> daemonSets,
         List<RecordedViolation> violations) {
 
     public Simulation {
         assumptions = List.copyOf(assumptions);
         budgets = List.copyOf(budgets);
+        daemonSets = List.copyOf(daemonSets);
         violations = List.copyOf(violations);
     }
 }

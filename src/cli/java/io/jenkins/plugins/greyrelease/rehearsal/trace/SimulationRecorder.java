@@ -11,6 +11,7 @@ public final class SimulationRecorder extends TraceRecorder {
     private final String replay;
     private final List<AssumedAnswer> assumptions = new ArrayList<>();
     private final List<BudgetSpan> budgets = new ArrayList<>();
+    private final List<String> daemonSets = new ArrayList<>();
     private final List<RecordedViolation> violations = new ArrayList<>();
 
     /** See {@link Trace} and {@link Simulation} for the parameters. */
@@ -38,6 +39,11 @@ public final class SimulationRecorder extends TraceRecorder {
         budgets.add(budget);
     }
 
+    /** Records that an app is a DaemonSet, which needs no PodDisruptionBudget. */
+    public void daemonSet(String app) {
+        daemonSets.add(app);
+    }
+
     /** Adds a violated invariant. */
     public void violation(RecordedViolation violation) {
         violations.add(violation);
@@ -45,6 +51,7 @@ public final class SimulationRecorder extends TraceRecorder {
 
     /** The trace so far. */
     public Trace finish(Duration length, String result, long events) {
-        return finish(length, result, new Simulation(seed, replay, events, assumptions, budgets, violations));
+        return finish(
+                length, result, new Simulation(seed, replay, events, assumptions, budgets, daemonSets, violations));
     }
 }

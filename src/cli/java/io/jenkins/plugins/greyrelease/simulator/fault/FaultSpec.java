@@ -171,7 +171,7 @@ public sealed interface FaultSpec {
         /** Pauses the stable Deployment. */
         PAUSE("pauses the Deployment"),
         /** Deletes the stable Deployment. */
-        DELETE("deletes the Deployment"),
+        DELETE("deletes the app's workload"),
         /** Deletes the canary Deployment. */
         DELETE_CANARY("deletes the canary"),
         /** Changes the HPA's maxReplicas. */
