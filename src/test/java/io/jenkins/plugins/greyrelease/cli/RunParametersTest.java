@@ -36,7 +36,11 @@ class RunParametersTest {
             "maxFailedClusters",
             Map.of("onFailure", "continue"),
             "manifest",
-            Map.of("image", ""));
+            Map.of("image", ""),
+            "firstNodes",
+            Map.of("app", "daemonset/cart"),
+            "topologyKey",
+            Map.of("app", "daemonset/cart"));
 
     /** The clusters for {@code install}, which requires them. */
     private static final List<String> CLUSTERS = List.of("gd9-a");
@@ -70,6 +74,9 @@ class RunParametersTest {
         if (parameter.name().equals("patch")) {
             return "{spec: {template: {spec: {priorityClassName: high}}}}";
         }
+        if (parameter.name().equals("firstNodes")) {
+            return "pool=canary";
+        }
         return switch (parameter.type()) {
             case BOOLEAN -> "true";
             case INTEGER -> "2";
@@ -88,11 +95,11 @@ class RunParametersTest {
     }
 
     private static ReleaseRequest parse(Map<String, String> arguments) {
-        List<String> args = new ArrayList<>(List.of("--app", "shop/cart"));
+        List<String> args = new ArrayList<>();
         arguments.forEach((name, value) -> {
             args.add(option(name));
             if (!value.equals("true")) {
-                args.add(value);
+                args.add(name.equals("app") ? "shop/" + value : value);
             }
         });
         Request parsed = new Request();
@@ -112,14 +119,14 @@ class RunParametersTest {
     @ParameterizedTest
     @MethodSource("thoseAboutTheRelease")
     void eachOptionMeansWhatItsParameterMeans(Parameter<?> parameter) {
-        Map<String, String> defaults = new HashMap<>(Map.of("image", "cart:2", "batches", "1,rest"));
+        Map<String, String> defaults = new HashMap<>(Map.of("app", "cart", "image", "cart:2", "batches", "1,rest"));
         Map<String, String> given = new HashMap<>(defaults);
         given.putAll(REQUIRED_WITH.getOrDefault(parameter.name(), Map.of()));
         given.put(parameter.name(), nonDefaultValue(parameter));
         given.values().removeIf(String::isEmpty);
+        defaults.put("app", given.get("app"));
 
         Map<String, Object> step = new HashMap<>(given);
-        step.put("app", "cart");
         step.put("namespace", "shop");
         if (given.containsKey("install")) {
             step.put("clusters", CLUSTERS);
@@ -133,7 +140,7 @@ class RunParametersTest {
     void excludedClustersAreCommaSeparated() {
         Map<String, Object> step = Map.of(
                 "app", "cart", "namespace", "shop", "image", "cart:2", "batches", "rest", "without", List.of("a", "b"));
-        assertThat(parse(Map.of("image", "cart:2", "batches", "rest", "without", "a,b")))
+        assertThat(parse(Map.of("app", "cart", "image", "cart:2", "batches", "rest", "without", "a,b")))
                 .isEqualTo(ReleaseRequest.of(StepCatalog.CANARY_BATCH, step));
     }
 
@@ -154,7 +161,18 @@ class RunParametersTest {
                 "even");
         // soak is not a parameter of rollback.
         assertThat(parse(Map.of(
-                        "earlier", "cart:1", "batches", "1,rest", "supersede", "true", "spread", "even", "soak", "5m")))
+                        "app",
+                        "cart",
+                        "earlier",
+                        "cart:1",
+                        "batches",
+                        "1,rest",
+                        "supersede",
+                        "true",
+                        "spread",
+                        "even",
+                        "soak",
+                        "5m")))
                 .isEqualTo(ReleaseRequest.of(StepCatalog.ROLLBACK, step));
     }
 

@@ -207,7 +207,7 @@ class AdviceTest {
                         .advises("'gitops' to 'handled'"),
                 Refusal.of("a volume for one node", app -> mounted(app, "one"))
                         .with(rig -> claim(rig, "one", "ReadWriteOnce"))
-                        .withAdvice("Use a ReadWriteMany volume", rig -> {
+                        .withAdvice("use a ReadWriteMany volume", rig -> {
                             claim(rig, "many", "ReadWriteMany");
                             rig.edit(CLUSTER, "cart", app -> mounted(app, "many"));
                         }),
