@@ -55,6 +55,9 @@ public final class InPlaceInvariants implements StoredChange.Observer {
     /** The UIDs of the pods that have been ready ever since the workload was locked. */
     private final Set<String> undisturbed = new HashSet<>();
 
+    /** The nodes that are deleted or not ready. Their pods are still reported as ready for a while. */
+    private final Set<String> lostNodes = new HashSet<>();
+
     private HasMetadata workload;
     private PodTemplateSpec lockedTemplate;
 
@@ -90,9 +93,12 @@ public final class InPlaceInvariants implements StoredChange.Observer {
         HasMetadata object = change.object();
         boolean byRelease = change.who().equals(ReleaseLabels.MANAGER);
         if (object instanceof Node node && (change.after() == null || !isReady(node))) {
+            lostNodes.add(node.getMetadata().getName());
             replacing.remove(node.getMetadata().getName());
             undisturbed.removeIf(
                     uid -> place(pods.get(uid)).equals(node.getMetadata().getName()));
+        } else if (object instanceof Node) {
+            lostNodes.remove(object.getMetadata().getName());
         } else if (!namespace.equals(object.getMetadata().getNamespace())) {
             return;
         } else if (object instanceof Pod pod && owns(pod)) {
@@ -118,7 +124,9 @@ public final class InPlaceInvariants implements StoredChange.Observer {
             replaced.clear();
             replacing.clear();
             undisturbed.clear();
-            pods.values().stream().filter(InPlaceInvariants::isServing).forEach(pod -> undisturbed.add(uid(pod)));
+            pods.values().stream()
+                    .filter(pod -> isServing(pod) && !lostNodes.contains(place(pod)))
+                    .forEach(pod -> undisturbed.add(uid(pod)));
         } else if (isLocked(workload) && !isLocked(after) && byRelease) {
             checkLift(after);
         } else if (byRelease
