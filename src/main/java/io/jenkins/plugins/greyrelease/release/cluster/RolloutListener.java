@@ -36,6 +36,9 @@ public interface RolloutListener {
 
     void reachable();
 
+    /** The app has this release's lock in the cluster. */
+    void lockLabelled();
+
     /** The cluster's labels record that the whole release is rolling back. */
     void rollbackLabelled();
 

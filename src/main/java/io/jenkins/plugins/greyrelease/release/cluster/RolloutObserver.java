@@ -27,6 +27,7 @@ final class RolloutObserver {
     private volatile AppSnapshot last;
     private ObjectMeta newest;
     private int desired = -1;
+    private boolean lockReported;
     private boolean rollbackReported;
     private String lastCommand = "";
 
@@ -52,6 +53,10 @@ final class RolloutObserver {
         if (!rollbackReported && ReleasePhase.BACK_ALL.label().equals(phase)) {
             rollbackReported = true;
             listener.rollbackLabelled();
+        }
+        if (!lockReported && locked.isPresent()) {
+            lockReported = true;
+            listener.lockLabelled();
         }
         String command = locked.map(s -> Workloads.label(s, ReleaseLabels.ASKED))
                 .or(() -> seen.stable()

@@ -147,7 +147,8 @@ public final class FleetDecision {
      * Locks the next cluster early, in two cases.
      *
      * <p>In the first case, only one cluster is locked, and it is about to finish and be unlocked. If the process died
-     * before locking the next cluster, no label would show that a release is in progress.
+     * before locking the next cluster, no label would show that a release is in progress. If the next cluster is already
+     * starting a batch, the finishing cluster waits until that lock has been seen.
      *
      * <p>In the second case, no locked cluster is reachable. Commands are sent through labels, so a command can arrive
      * only through a cluster that is both locked and reachable.
@@ -156,8 +157,13 @@ public final class FleetDecision {
         Predicate<RolloutProgress> ending = s -> goals.get(s.cluster()) instanceof RolloutGoal.Promote;
         boolean ends =
                 state.progressByCluster().values().stream().anyMatch(ending.or(s -> s.exposed() && s.unreachable()));
+        Predicate<RolloutProgress> starting =
+                s -> goals.get(s.cluster()) instanceof RolloutGoal.Grow && !s.lockLabelled() && !s.unreachable();
+        boolean isNextStarting = state.progressByCluster().values().stream().anyMatch(starting);
         boolean held = state.progressByCluster().values().stream()
-                .anyMatch(s -> s.stage() == Stage.FORWARD && !s.unreachable() && !ending.test(s));
+                .anyMatch(s -> s.stage() == Stage.FORWARD
+                        && !s.unreachable()
+                        && !ending.or(starting).test(s));
         Optional<String> next = state.groups().stream()
                 .filter(group -> !group.abandoned())
                 .flatMap(group -> group.clusters().stream())
@@ -166,13 +172,13 @@ public final class FleetDecision {
                 .filter(s -> !s.unreachable() && goals.get(s.cluster()) instanceof RolloutGoal.Still)
                 .map(RolloutProgress::cluster)
                 .min(Comparator.comparing(cluster -> PodlessClusters.isPodless(state, cluster)));
-        if (!ends || held || next.isEmpty()) {
+        if (!ends || held || next.isEmpty() && !isNextStarting) {
             return;
         }
         state.progressByCluster().values().stream()
                 .filter(ending)
                 .forEach(s -> goals.put(s.cluster(), new RolloutGoal.Promote(true)));
-        goals.put(next.get(), new RolloutGoal.Reserve());
+        next.filter(cluster -> !isNextStarting).ifPresent(cluster -> goals.put(cluster, new RolloutGoal.Reserve()));
     }
 
     /** Returns the clusters that must be held before the release changes any cluster. */

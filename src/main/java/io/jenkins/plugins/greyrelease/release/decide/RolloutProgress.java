@@ -9,6 +9,7 @@ import java.util.Set;
  *
  * @param desired the app's desired pod count in the cluster
  * @param reached the highest batch whose pods have all been serving; 0 if there is no such batch
+ * @param lockLabelled whether the lock has been seen in the cluster. The stage changes before the lock is written
  * @param rollbackLabelled whether the cluster's own labels record that the whole release is rolling back
  * @param entered the wave in which the canary got its first pods. It is 0 if the canary has had no pods yet, and -1 if
  *     it got them before this process took over
@@ -19,6 +20,7 @@ public record RolloutProgress(
         int desired,
         int reached,
         boolean unreachable,
+        boolean lockLabelled,
         boolean rollbackLabelled,
         int entered) {
 
@@ -59,7 +61,7 @@ public record RolloutProgress(
 
     /** A cluster that the release has not changed yet. */
     public static RolloutProgress untouched(String cluster, int desired) {
-        return new RolloutProgress(cluster, Stage.UNTOUCHED, desired, 0, false, false, 0);
+        return new RolloutProgress(cluster, Stage.UNTOUCHED, desired, 0, false, false, false, 0);
     }
 
     /** A cluster that runs the new version and has no lock. */
@@ -79,7 +81,7 @@ public record RolloutProgress(
      * @param batch the highest batch that has started; 0 if none has
      */
     public static RolloutProgress resumed(String cluster, Stage stage, int desired, int batch) {
-        return new RolloutProgress(cluster, stage, desired, 0, false, false, batch > 0 ? -1 : 0);
+        return new RolloutProgress(cluster, stage, desired, 0, false, true, false, batch > 0 ? -1 : 0);
     }
 
     /** Whether users could be getting the new version from this cluster although the version is not approved yet. */
@@ -128,13 +130,18 @@ public record RolloutProgress(
     }
 
     public RolloutProgress withRollbackLabelled() {
-        return new RolloutProgress(cluster, stage, desired, reached, unreachable, true, entered);
+        return new RolloutProgress(cluster, stage, desired, reached, unreachable, lockLabelled, true, entered);
+    }
+
+    public RolloutProgress withLockLabelled() {
+        return new RolloutProgress(cluster, stage, desired, reached, unreachable, true, rollbackLabelled, entered);
     }
 
     /** Records the first wave in which the canary grows. Later waves are ignored. */
     RolloutProgress entered(int wave) {
         return startsIn(wave)
-                ? new RolloutProgress(cluster, stage, desired, reached, unreachable, rollbackLabelled, wave)
+                ? new RolloutProgress(
+                        cluster, stage, desired, reached, unreachable, lockLabelled, rollbackLabelled, wave)
                 : this;
     }
 
@@ -148,15 +155,17 @@ public record RolloutProgress(
     }
 
     public RolloutProgress at(Stage newStage) {
-        return new RolloutProgress(cluster, newStage, desired, reached, unreachable, rollbackLabelled, entered);
+        return new RolloutProgress(
+                cluster, newStage, desired, reached, unreachable, lockLabelled, rollbackLabelled, entered);
     }
 
     public RolloutProgress reached(int batch) {
-        return new RolloutProgress(cluster, stage, desired, batch, unreachable, rollbackLabelled, entered);
+        return new RolloutProgress(
+                cluster, stage, desired, batch, unreachable, lockLabelled, rollbackLabelled, entered);
     }
 
     public RolloutProgress withDesired(int pods) {
-        return new RolloutProgress(cluster, stage, pods, reached, unreachable, rollbackLabelled, entered);
+        return new RolloutProgress(cluster, stage, pods, reached, unreachable, lockLabelled, rollbackLabelled, entered);
     }
 
     /**
@@ -165,10 +174,12 @@ public record RolloutProgress(
      */
     public RolloutProgress withInitialDesired(int pods) {
         boolean none = pods == 0 && reached == 0;
-        return new RolloutProgress(cluster, stage, pods, reached, unreachable, rollbackLabelled, none ? 0 : entered);
+        return new RolloutProgress(
+                cluster, stage, pods, reached, unreachable, lockLabelled, rollbackLabelled, none ? 0 : entered);
     }
 
     public RolloutProgress withReachable(boolean reachable) {
-        return new RolloutProgress(cluster, stage, desired, reached, !reachable, rollbackLabelled, entered);
+        return new RolloutProgress(
+                cluster, stage, desired, reached, !reachable, lockLabelled, rollbackLabelled, entered);
     }
 }

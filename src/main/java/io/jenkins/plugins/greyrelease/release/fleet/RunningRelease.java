@@ -293,6 +293,14 @@ final class RunningRelease {
         }
 
         @Override
+        public void lockLabelled() {
+            // Queue the step, because this callback runs in the middle of a reconciliation that must finish first.
+            parts.serial()
+                    .execute(() -> thenStep(() -> tracker.state(tracker.state()
+                            .with(tracker.state().progressOf(cluster).withLockLabelled()))));
+        }
+
+        @Override
         public void rollbackLabelled() {
             thenStep(() -> tracker.onRollbackLabelled(cluster));
         }

@@ -116,6 +116,23 @@ class FleetDecisionTest {
     }
 
     @Test
+    void theLastLockedClusterWaitsForTheLockOfAClusterThatStartsABatch() {
+        FleetState state = state(Spread.FILL, 1, Duration.ZERO);
+        state = grown(state.with(state.progressOf("a").withDesired(1)).replanned(), "a", 1);
+        state = state.passed(state.groupOf("a"));
+        assertThat(FleetDecision.next(state).goals().get("b")).isInstanceOf(RolloutGoal.Grow.class);
+
+        assertThat(FleetDecision.next(state).goals()).containsEntry("a", new RolloutGoal.Promote(true));
+        FleetState starting = at(state, "b", Stage.FORWARD);
+        assertThat(FleetDecision.next(starting).goals())
+                .containsEntry("a", new RolloutGoal.Promote(true))
+                .containsEntry("c", new RolloutGoal.Hold());
+        assertThat(FleetDecision.next(starting.with(starting.progressOf("b").withLockLabelled()))
+                        .goals())
+                .containsEntry("a", new RolloutGoal.Promote());
+    }
+
+    @Test
     void finishedClusterStartsTheNextAndTheLastEndsTheRelease() {
         FleetState state = state(Spread.SEQUENCE, 1, Duration.ZERO);
         FleetState one = at(state, "a", Stage.NEW);
@@ -261,8 +278,11 @@ class FleetDecisionTest {
     }
 
     private static FleetState grown(FleetState state, String cluster, int batch) {
-        return state.with(
-                state.progressOf(cluster).at(Stage.FORWARD).reached(batch).entered(1));
+        return state.with(state.progressOf(cluster)
+                .at(Stage.FORWARD)
+                .withLockLabelled()
+                .reached(batch)
+                .entered(1));
     }
 
     private static FleetState state(Spread spread, int maxFailedClusters, Duration soak) {
@@ -272,7 +292,7 @@ class FleetDecisionTest {
         Map<String, RolloutProgress> progress = new LinkedHashMap<>();
         for (String cluster : clusters) {
             desired.put(cluster, 10);
-            progress.put(cluster, new RolloutProgress(cluster, Stage.UNTOUCHED, 10, 0, false, false, 0));
+            progress.put(cluster, RolloutProgress.untouched(cluster, 10));
         }
         Plan plan = Plan.of(new PlanRequest("cart", "shop", clusters, batches, spread, 1, false, ""), desired);
         ReleaseSpec spec = Specs.of("cart")
