@@ -158,7 +158,7 @@ public final class InPlaceInvariants implements StoredChange.Observer {
         if (isDeleted
                 && isLocked(workload)
                 && !isScaledAway(place(before))
-                && (byController || who.equals(ReleaseLabels.MANAGER))) {
+                && (byController && !lostNodes.contains(place(before)) || who.equals(ReleaseLabels.MANAGER))) {
             checkReplacement(before, byController);
         }
         if (after == null) {
