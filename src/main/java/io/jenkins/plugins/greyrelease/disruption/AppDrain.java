@@ -11,17 +11,20 @@ import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.release.workload.deployment.EvictablePods;
 import io.jenkins.plugins.greyrelease.release.workload.deployment.EvictablePodsReader;
 import io.jenkins.plugins.greyrelease.runtime.Backoff;
+import io.jenkins.plugins.greyrelease.runtime.Causes;
 import io.jenkins.plugins.greyrelease.runtime.CountText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 
 /**
  * Evicts one app's pods from a group of nodes that are drained together. It evicts as many pods at a time as the app's
  * PodDisruptionBudget allows. For a Deployment, it first writes a {@link DrainReservation}, so that a concurrent
- * release does not also remove pods. Only one operation is in progress at a time.
+ * release does not also remove pods. {@link StatefulSetEvictions} does the same for StatefulSets. Only one operation is
+ * in progress at a time.
  *
  * <p>Runs on the maintenance's serial executor.
  */
@@ -34,6 +37,7 @@ final class AppDrain {
 
     private final String app;
     private final DrainContext context;
+    private final StatefulSetEvictions statefulSets;
     private final Backoff backoff;
     private boolean busy;
     private boolean stopping;
@@ -44,8 +48,9 @@ final class AppDrain {
     private String waitReason = "";
     private int total;
 
-    AppDrain(String app, DrainContext context) {
+    AppDrain(String app, DrainContext context, StatefulSetEvictions statefulSets) {
         this.app = app;
+        this.statefulSets = statefulSets;
         this.context = context;
         this.backoff = new Backoff(context.ids(), Duration.ofSeconds(1), Duration.ofSeconds(10));
     }
@@ -92,13 +97,19 @@ final class AppDrain {
         if (left.isEmpty() || stopping || context.elapsed().compareTo(notBefore) < 0) {
             return;
         }
+        // Checking the cache first avoids reservations that would only be withdrawn again.
+        StatefulSetRules.Selection allowed = snapshot.statefulSetRules(
+                        left.get(0).getMetadata().getNamespace())
+                .select(left);
         Optional<Deployment> deployment = snapshot.deployment(app);
-        if (deployment.isEmpty()) {
-            evictOthers(snapshot, left);
+        if (allowed.pods().isEmpty()) {
+            waitReason = allowed.reason();
+        } else if (deployment.isEmpty()) {
+            evictOthers(snapshot, allowed.pods());
         } else if (unready(left).isEmpty() && slack(snapshot).pods() == 0) {
             waitReason = describe(slack(snapshot));
         } else {
-            reserveAndEvict(deployment.get(), snapshot.maxUnavailable(app), left);
+            reserveAndEvict(snapshot, deployment.get(), allowed.pods());
         }
     }
 
@@ -121,7 +132,7 @@ final class AppDrain {
 
     /**
      * Evicts pods of a StatefulSet, a standalone ReplicaSet or a Job. The evictions stop when the maximum number of
-     * unavailable pods is reached. No {@link DrainReservation} is needed, because releases never remove these pods.
+     * unavailable pods is reached.
      */
     private void evictOthers(DrainSnapshot snapshot, List<Pod> left) {
         if (JenkinsAgents.isAgentGroup(app)) {
@@ -145,7 +156,7 @@ final class AppDrain {
             return;
         }
         busy = true;
-        evict(toEvict).whenComplete((done, failure) -> onOperationEnd(failure));
+        evict(snapshot, toEvict).whenComplete((done, failure) -> onOperationEnd(failure));
     }
 
     private boolean wasEvicted(Pod pod) {
@@ -159,8 +170,9 @@ final class AppDrain {
         return toEvict;
     }
 
-    private void reserveAndEvict(Deployment current, int atOnce, List<Pod> left) {
+    private void reserveAndEvict(DrainSnapshot snapshot, Deployment current, List<Pod> left) {
         busy = true;
+        int atOnce = snapshot.maxUnavailable(app);
         String namespace = current.getMetadata().getNamespace();
         String name = current.getMetadata().getName();
         read(namespace, name)
@@ -172,7 +184,7 @@ final class AppDrain {
                                     toEvict.stream().filter(DrainedPods::ready).count();
                             waitReason = taken == 0 ? describe(slack) : "";
                             if (taken == 0 || slack.isHandingOver()) {
-                                return slack.isHandingOver() ? nothing() : evict(toEvict);
+                                return slack.isHandingOver() ? nothing() : evict(snapshot, toEvict);
                             }
                             reserved = true;
                             reservedAt = context.elapsed();
@@ -183,7 +195,7 @@ final class AppDrain {
                                             .orElse(nothing()))
                                     .thenCompose(done -> read(namespace, name))
                                     .thenComposeAsync(
-                                            after -> verifyAndEvict(after, atOnce, reservation, toEvict),
+                                            after -> verifyAndEvict(snapshot, after, reservation, toEvict),
                                             context.serial());
                         },
                         context.serial())
@@ -195,8 +207,8 @@ final class AppDrain {
      * the app's Deployments. In the meantime, a release might have created a canary Deployment or removed pods.
      */
     private CompletableFuture<Void> verifyAndEvict(
-            EvictablePods.Sides after, int atOnce, DrainReservation reservation, List<Pod> toEvict) {
-        EvictablePods slack = EvictablePods.of(after, atOnce, context.id());
+            DrainSnapshot snapshot, EvictablePods.Sides after, DrainReservation reservation, List<Pod> toEvict) {
+        EvictablePods slack = EvictablePods.of(after, snapshot.maxUnavailable(app), context.id());
         boolean everywhere =
                 DrainReservation.on(after.stable()).filter(reservation::equals).isPresent()
                         && after.canary()
@@ -209,7 +221,7 @@ final class AppDrain {
             return nothing();
         }
         reservedAt = context.elapsed();
-        return evict(toEvict);
+        return evict(snapshot, toEvict);
     }
 
     private CompletableFuture<EvictablePods.Sides> read(String namespace, String name) {
@@ -228,10 +240,19 @@ final class AppDrain {
                 .thenApply(done -> null);
     }
 
-    private CompletableFuture<Void> evict(List<Pod> pods) {
+    private CompletableFuture<Void> evict(DrainSnapshot snapshot, List<Pod> pods) {
+        if (reserved) {
+            // If the eviction is postponed, the Deployment's reservation must not wait for earlier replacements.
+            evicted = List.of();
+        }
+        return pods.isEmpty() ? nothing() : statefulSets.evict(snapshot, pods, this::sendEvictions);
+    }
+
+    private CompletableFuture<Void> sendEvictions(List<Pod> pods, BooleanSupplier isTooLate) {
         Evictor evictor = new Evictor(
                 context,
                 () -> stopping
+                        || isTooLate.getAsBoolean()
                         || !context.lease().isCurrent()
                         || reserved
                                 && context.elapsed().minus(reservedAt).compareTo(DrainReservation.EVICTION_WINDOW) > 0);
@@ -253,7 +274,9 @@ final class AppDrain {
             busy = false;
             if (failure != null) {
                 KubeException cause = Evictor.cause(failure);
-                waitReason = cause.getMessage();
+                waitReason = Causes.of(failure) instanceof StatefulSetEvictions.PostponedException postponed
+                        ? postponed.getMessage()
+                        : cause.getMessage();
                 Duration wait = backoff.next(cause.retryAfter());
                 notBefore = context.elapsed().plus(wait);
                 context.reconcileAfter(wait);

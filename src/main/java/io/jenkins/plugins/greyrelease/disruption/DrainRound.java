@@ -28,6 +28,7 @@ final class DrainRound {
 
     private final Duration startTime;
     private final StalledDrainLog held;
+    private final StatefulSetEvictions statefulSets;
     private final Map<String, AppDrain> apps = new TreeMap<>();
     /**
      * The number of available pods that each app had before its first eviction. The drain of these nodes is complete
@@ -41,6 +42,7 @@ final class DrainRound {
         this.context = context;
         this.startTime = context.elapsed();
         this.held = new StalledDrainLog(context);
+        this.statefulSets = new StatefulSetEvictions(context);
     }
 
     List<String> nodes() {
@@ -52,13 +54,14 @@ final class DrainRound {
      * later.
      */
     void adoptReservations(DrainSnapshot snapshot) {
+        statefulSets.adoptReservations(snapshot);
         for (Deployment each : snapshot.deployments()) {
             if (DrainReservation.on(each)
                     .filter(reservation -> reservation.by().equals(context.id()))
                     .isPresent()) {
                 String app = each.getMetadata().getNamespace() + "/"
                         + each.getMetadata().getName();
-                AppDrain drain = new AppDrain(app, context);
+                AppDrain drain = new AppDrain(app, context, statefulSets);
                 drain.adoptReservation();
                 apps.put(app, drain);
             }
@@ -88,7 +91,7 @@ final class DrainRound {
         }
         for (String app : waiting.keySet()) {
             availableBefore.computeIfAbsent(app, snapshot::available);
-            apps.computeIfAbsent(app, key -> new AppDrain(key, context));
+            apps.computeIfAbsent(app, key -> new AppDrain(key, context, statefulSets));
         }
         Map<String, String> shortages = shortages(snapshot);
         apps.forEach((app, drain) -> {
@@ -113,7 +116,7 @@ final class DrainRound {
     }
 
     boolean isIdle() {
-        return apps.values().stream().allMatch(AppDrain::idle);
+        return statefulSets.isIdle() && apps.values().stream().allMatch(AppDrain::idle);
     }
 
     void stop() {

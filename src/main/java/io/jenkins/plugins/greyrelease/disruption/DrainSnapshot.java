@@ -107,6 +107,19 @@ final class DrainSnapshot {
         return deployments.values();
     }
 
+    Collection<StatefulSet> statefulSets() {
+        return statefulSets.values();
+    }
+
+    StatefulSetRules statefulSetRules(String namespace) {
+        return new StatefulSetRules(
+                statefulSets.values().stream()
+                        .filter(each -> each.getMetadata().getNamespace().equals(namespace))
+                        .toList(),
+                pods,
+                budgets);
+    }
+
     Budgets budgets() {
         return budgets;
     }
@@ -158,7 +171,20 @@ final class DrainSnapshot {
         List<Pod> appPods = of(app);
         List<Budget> covering = appPods.isEmpty() ? List.of() : budgets.covering(appPods.get(0));
         BudgetTerms terms = covering.size() == 1 ? covering.get(0).terms() : DEFAULT_TERMS;
-        return terms.slack(desiredReplicas(app));
+        int own = desiredReplicas(app);
+        return terms.isMinimumCount()
+                ? Math.min(own, terms.slack(own + otherReplicas(app, covering.get(0))))
+                : terms.slack(own);
+    }
+
+    /** Returns the desired replicas of the other apps that share a budget with this app. */
+    private int otherReplicas(String app, Budget budget) {
+        return byApp.entrySet().stream()
+                .filter(each -> !each.getKey().equals(app) && each.getKey().startsWith(budget.namespace() + "/"))
+                .filter(each -> each.getValue().stream()
+                        .allMatch(pod -> budget.covers(pod.getMetadata().getLabels())))
+                .mapToInt(each -> desiredReplicas(each.getKey()))
+                .sum();
     }
 
     /**

@@ -324,6 +324,17 @@ public record Role(
                     RbacPermission.to("list", Kind.ENDPOINT_SLICE, "to find the pods of an app that receive traffic"),
                     RbacPermission.toChange("get create patch delete", Kind.LEASE, "to prevent concurrent drains")));
 
+    /**
+     * The role for draining nodes while StatefulSets are released, in addition to {@link #NODE_MAINTENANCE}. Without
+     * this role, the step logs a warning, or waits for the release of a StatefulSet to end.
+     */
+    public static final Role NODE_MAINTENANCE_RELEASES = new Role(
+            "grey-node-maintenance-releases",
+            "node-maintenance-releases.yaml",
+            List.of("nodeMaintenance during releases of StatefulSets"),
+            true,
+            List.of(RbacPermission.toChange("patch", Kind.STATEFUL_SET, "to reserve a pod before evicting it")));
+
     /** The role for labelling nodes. */
     public static final Role NODE_LABELS = new Role(
             "grey-node-labels",
@@ -546,6 +557,7 @@ public record Role(
             HPA_POLICY,
             PDB_GUARD,
             NODE_MAINTENANCE,
+            NODE_MAINTENANCE_RELEASES,
             NODE_LABELS,
             NODE_LABEL_CHECKS,
             CAPACITY_ADVICE,

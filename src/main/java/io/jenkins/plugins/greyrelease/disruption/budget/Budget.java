@@ -2,11 +2,14 @@ package io.jenkins.plugins.greyrelease.disruption.budget;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetSpec;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetStatus;
 import io.jenkins.plugins.greyrelease.kube.Selector;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -64,6 +67,17 @@ public record Budget(PodDisruptionBudget object) {
         } catch (IllegalArgumentException e) {
             return false;
         }
+    }
+
+    /**
+     * Whether the PodDisruptionBudget covers a StatefulSet's pod template or one of its pods. The labels of the two can
+     * differ for as long as a release holds the StatefulSet.
+     */
+    public boolean covers(StatefulSet set, List<Pod> pods) {
+        return covers(GuardedApp.labels(set.getSpec().getTemplate()))
+                || pods.stream()
+                        .anyMatch(pod -> Workloads.owns(set, pod)
+                                && covers(pod.getMetadata().getLabels()));
     }
 
     /** Whether the PodDisruptionBudget covers every pod in its namespace. */

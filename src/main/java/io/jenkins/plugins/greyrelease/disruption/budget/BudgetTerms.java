@@ -72,6 +72,11 @@ public record BudgetTerms(Measure measure, String amount) {
         return Math.max(0, expected - needed(expected));
     }
 
+    /** Whether this is a number of pods that must remain. Kubernetes then counts pods instead of replicas. */
+    public boolean isMinimumCount() {
+        return measure == Measure.MIN_AVAILABLE && !amount.endsWith("%");
+    }
+
     /** Formats the terms as in a manifest, such as {@code maxUnavailable: 1}. */
     public String describe() {
         return measure == Measure.NONE ? "neither maxUnavailable nor minAvailable" : measure.field + ": " + amount;

@@ -93,7 +93,7 @@ record GuardedApp(
         return object.getMetadata().getDeletionTimestamp() == null;
     }
 
-    private static Map<String, String> labels(PodTemplateSpec template) {
+    static Map<String, String> labels(PodTemplateSpec template) {
         return Optional.ofNullable(template.getMetadata())
                 .map(ObjectMeta::getLabels)
                 .orElse(Map.of());
