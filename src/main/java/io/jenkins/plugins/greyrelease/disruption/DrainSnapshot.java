@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.disruption;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -31,6 +32,9 @@ final class DrainSnapshot {
     private final Map<String, StatefulSet> statefulSets = new TreeMap<>();
     private final Budgets budgets;
     private final Map<String, List<Pod>> byApp = new TreeMap<>();
+    /** Cached by namespace, because each app of a round needs the rules in every reconcile. */
+    private final Map<String, StatefulSetRules> rules = new TreeMap<>();
+
     private final PodOwners owners;
     private final LabelSelector selector;
 
@@ -112,12 +116,14 @@ final class DrainSnapshot {
     }
 
     StatefulSetRules statefulSetRules(String namespace) {
-        return new StatefulSetRules(
-                statefulSets.values().stream()
-                        .filter(each -> each.getMetadata().getNamespace().equals(namespace))
-                        .toList(),
-                pods,
-                budgets);
+        return rules.computeIfAbsent(
+                namespace, key -> new StatefulSetRules(in(key, statefulSets.values()), in(key, pods), budgets));
+    }
+
+    private static <T extends HasMetadata> List<T> in(String namespace, Collection<T> objects) {
+        return objects.stream()
+                .filter(each -> each.getMetadata().getNamespace().equals(namespace))
+                .toList();
     }
 
     Budgets budgets() {

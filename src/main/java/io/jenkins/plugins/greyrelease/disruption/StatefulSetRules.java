@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
  * rules therefore count the pods, and count an announced pod as gone.
  *
  * @param sets the StatefulSets of one namespace
- * @param pods the pods of that namespace, and possibly of others
+ * @param pods the pods of that namespace
  */
 record StatefulSetRules(List<StatefulSet> sets, List<Pod> pods, Budgets budgets) {
 
@@ -120,7 +120,6 @@ record StatefulSetRules(List<StatefulSet> sets, List<Pod> pods, Budgets budgets)
             return Optional.of("Kubernetes has not yet updated the status of " + named);
         }
         long left = pods.stream()
-                .filter(each -> each.getMetadata().getNamespace().equals(budget.namespace()))
                 .filter(each -> budget.covers(each.getMetadata().getLabels()) && isHealthy(each, gone))
                 .count();
         if (left < status.get().needed()) {
