@@ -15,7 +15,7 @@ public record BudgetFinding(Severity severity, List<String> apps, List<String> b
 
     /** The severity of a finding. */
     public enum Severity {
-        /** No PodDisruptionBudget covers a Deployment's pods, so a drain could evict all of them at once. */
+        /** No PodDisruptionBudget covers an app's pods, so a drain could evict all of them at once. */
         MISSING,
         /** Pods can never be evicted, so a drain is blocked until the configuration changes. */
         BLOCKING,

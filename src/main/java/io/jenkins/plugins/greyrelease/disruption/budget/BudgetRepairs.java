@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetBuilder;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetSpec;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetSpecBuilder;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +21,8 @@ import java.util.stream.Stream;
  *
  * <p>Each created PodDisruptionBudget uses the Deployment's selector, so it also covers the canary pods of a release.
  * The Deployment is set as its owner, so deleting the Deployment also deletes the PodDisruptionBudget.
+ *
+ * <p>A StatefulSet is treated in the same way, but only if the user names it.
  */
 final class BudgetRepairs {
     private static final String PREFIX = Budget.OURS + "-";
@@ -37,31 +40,47 @@ final class BudgetRepairs {
 
     static List<BudgetRepair> of(BudgetSnapshot snapshot, BudgetTerms desired, Optional<String> only) {
         BudgetRepairs all = new BudgetRepairs(snapshot, desired);
-        List<GuardedApp> apps = GuardedApp.of(snapshot.deployments(), List.of());
-        apps.stream()
-                .filter(app -> only.isEmpty() || app.name().equals(only.get()))
-                .forEach(all::app);
+        List<GuardedApp> apps = GuardedApp.of(snapshot.deployments(), snapshot.statefulSets());
+        apps.stream().filter(app -> app.isRequired(only)).forEach(all::app);
         all.budgets.all().stream()
                 .filter(Budget::isOurs)
-                .filter(each -> only.isEmpty() || each.name().equals(PREFIX + only.get()))
-                .filter(each -> apps.stream().noneMatch(app -> each.name().equals(PREFIX + app.name())))
-                .filter(each -> apps.stream().noneMatch(app -> each.covers(app.labels())))
-                .forEach(each -> all.remove(each, "its Deployment no longer exists"));
+                .filter(each -> only.isEmpty() || each.name().equals(budgetName(only.get())))
+                .filter(each -> apps.stream().noneMatch(app -> each.name().equals(budgetName(app.id()))))
+                .filter(each -> apps.stream().noneMatch(app -> isManagedFor(app, each) && each.covers(app.labels())))
+                .forEach(each -> all.remove(each, "its " + ownerKind(each).title() + " no longer exists"));
         return all.repairs;
+    }
+
+    /** A StatefulSet can have the same name as a Deployment, so the name includes its kind. */
+    private static String budgetName(String app) {
+        return PREFIX + app.replace('/', '.');
+    }
+
+    private static WorkloadKind ownerKind(Budget budget) {
+        return budget.name().startsWith(budgetName(WorkloadKind.STATEFUL_SET.app("")))
+                ? WorkloadKind.STATEFUL_SET
+                : WorkloadKind.DEPLOYMENT;
+    }
+
+    /** The terms for one kind must not replace those for another kind, even if the selectors overlap. */
+    private static boolean isManagedFor(GuardedApp app, Budget budget) {
+        return budget.isOurs()
+                && (ownerKind(budget) == app.kind() || budget.name().equals(budgetName(app.id())));
     }
 
     private void app(GuardedApp app) {
         List<Budget> covering = covering(app);
-        List<Budget> ours = covering.stream().filter(Budget::isOurs).toList();
+        List<Budget> ours =
+                covering.stream().filter(each -> isManagedFor(app, each)).toList();
         Optional<Budget> others =
-                covering.stream().filter(each -> !each.isOurs()).findFirst();
+                covering.stream().filter(each -> !isManagedFor(app, each)).findFirst();
         if (others.isPresent()) {
             ours.forEach(
                     each -> remove(each, "PodDisruptionBudget/" + others.get().name() + " also covers " + app.title()));
             return;
         }
         Optional<Budget> kept =
-                named(PREFIX + app.name()).or(() -> ours.stream().findFirst());
+                named(budgetName(app.id())).or(() -> ours.stream().findFirst());
         ours.stream()
                 .filter(each ->
                         kept.filter(one -> one.name().equals(each.name())).isEmpty())
@@ -99,11 +118,11 @@ final class BudgetRepairs {
         return new PodDisruptionBudgetBuilder()
                 .withNewMetadata()
                 .withNamespace(snapshot.namespace())
-                .withName(PREFIX + app.name())
+                .withName(budgetName(app.id()))
                 .addToLabels(Budget.MANAGED_BY, Budget.OURS)
                 .withOwnerReferences(new OwnerReferenceBuilder()
                         .withApiVersion("apps/v1")
-                        .withKind("Deployment")
+                        .withKind(app.kind().title())
                         .withName(app.name())
                         .withUid(app.object().getMetadata().getUid())
                         .build())

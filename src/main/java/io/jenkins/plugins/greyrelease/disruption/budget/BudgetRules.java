@@ -2,7 +2,9 @@ package io.jenkins.plugins.greyrelease.disruption.budget;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.jenkins.plugins.greyrelease.disruption.budget.BudgetFinding.Severity;
+import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.release.snapshot.PodState;
+import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.runtime.CountText;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -23,8 +25,8 @@ final class BudgetRules {
     private BudgetRules(BudgetSnapshot snapshot, Optional<String> only) {
         this.budgets = Budgets.of(snapshot.budgets());
         this.apps = GuardedApp.of(snapshot.deployments(), snapshot.statefulSets()).stream()
-                .map(app -> app.isDeployment() && snapshot.minimums().containsKey(app.name())
-                        ? app.scaledTo(snapshot.minimums().get(app.name()))
+                .map(app -> snapshot.minimums().containsKey(app.id())
+                        ? app.scaledTo(snapshot.minimums().get(app.id()))
                         : app)
                 .toList();
         this.pods = snapshot.pods().stream().filter(PodState::active).toList();
@@ -42,7 +44,7 @@ final class BudgetRules {
     }
 
     private boolean isSelected(GuardedApp app) {
-        return only.isEmpty() || app.isDeployment() && app.name().equals(only.get());
+        return only.isEmpty() || app.isRequired(only);
     }
 
     private boolean isInScope(Budget budget) {
@@ -105,7 +107,7 @@ final class BudgetRules {
     private void missing(GuardedApp app, int all, long covered) {
         boolean some = covered > 0;
         addFinding(
-                app.isDeployment() ? Severity.MISSING : Severity.DOUBTFUL,
+                app.isRequired(only) ? Severity.MISSING : Severity.DOUBTFUL,
                 List.of(app.title()),
                 List.of(),
                 some
@@ -118,7 +120,8 @@ final class BudgetRules {
                         : app.isDeployment()
                                 ? "Create a PodDisruptionBudget, for example with"
                                         + " maxUnavailable: 50%, or set 'fix' to create one automatically"
-                                : "Create a PodDisruptionBudget manually, because 'fix' supports only Deployments");
+                                : "Create a PodDisruptionBudget, for example with maxUnavailable: 1, or set 'fix' with app: '"
+                                        + app.id() + "' to create one automatically");
     }
 
     private void budget(Budget budget) {
@@ -142,12 +145,27 @@ final class BudgetRules {
                     "Use the selector of the Deployment that you want to protect, or delete the PodDisruptionBudget");
             return;
         }
+        if (covered.apps.isEmpty() && covered.strays.stream().allMatch(BudgetRules::isOfDaemonSet)) {
+            addFinding(
+                    Severity.DOUBTFUL,
+                    List.of(),
+                    List.of(budget.name()),
+                    title(budget) + " covers only pods of DaemonSets, which neither a drain nor a release evicts",
+                    "Delete the PodDisruptionBudget, unless another tool evicts these pods");
+            return;
+        }
         checkTooBroad(budget, covered);
         if (covered.expected(budget) > 0 && budget.terms().slack(covered.expected(budget)) == 0) {
             reportBlocking(budget, covered);
         } else {
             checkStatus(budget, covered);
         }
+    }
+
+    private static boolean isOfDaemonSet(Pod pod) {
+        return Workloads.controller(pod.getMetadata())
+                .filter(owner -> Kind.DAEMON_SET.kind().equals(owner.getKind()))
+                .isPresent();
     }
 
     /**

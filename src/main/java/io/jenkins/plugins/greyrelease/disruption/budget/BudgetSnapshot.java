@@ -14,7 +14,7 @@ import java.util.Map;
  * A snapshot of one namespace in one cluster.
  *
  * @param deployments all Deployments, including canary Deployments
- * @param minimums the autoscalers' minimum replicas, by Deployment name
+ * @param minimums the autoscalers' minimum replicas, by app, such as {@code cart} or {@code statefulset/db}
  */
 public record BudgetSnapshot(
         String namespace,

@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.jenkins.plugins.greyrelease.kube.Selector;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadKind;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import java.util.ArrayList;
@@ -21,8 +22,8 @@ import java.util.Optional;
  * canary Deployment of any release in progress.
  *
  * @param object the stable Deployment or the StatefulSet
- * @param isDeployment whether the app is a Deployment. PodDisruptionBudgets are created only for Deployments; for a
- *     StatefulSet, problems are only reported
+ * @param isDeployment whether the app is a Deployment. A StatefulSet gets a PodDisruptionBudget only if the user names
+ *     it, because the safe number of evictions depends on its quorum
  * @param selector matches the app's pods, including the canary pods
  * @param labels the labels of the current pod template
  * @param replicas the desired replicas, including the canary's. Kubernetes computes percentages from this number
@@ -111,6 +112,20 @@ record GuardedApp(
 
     String name() {
         return object.getMetadata().getName();
+    }
+
+    WorkloadKind kind() {
+        return isDeployment ? WorkloadKind.DEPLOYMENT : WorkloadKind.STATEFUL_SET;
+    }
+
+    /** Returns the value of the parameter {@code app} that selects this app. */
+    String id() {
+        return kind().app(name());
+    }
+
+    /** Whether the app must have a PodDisruptionBudget: the named app, or else every Deployment. */
+    boolean isRequired(Optional<String> only) {
+        return only.map(id()::equals).orElse(isDeployment);
     }
 
     /** Returns a name such as {@code deployment/cart}. */

@@ -2,7 +2,6 @@ package io.jenkins.plugins.greyrelease.step.disruption;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.authorization.v1.SelfSubjectAccessReview;
 import io.fabric8.kubernetes.api.model.authorization.v1.SelfSubjectAccessReviewBuilder;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
@@ -21,6 +20,7 @@ import io.jenkins.plugins.greyrelease.kube.KubernetesVersion;
 import io.jenkins.plugins.greyrelease.kube.Listing;
 import io.jenkins.plugins.greyrelease.kube.Selector;
 import io.jenkins.plugins.greyrelease.kube.WriteOptions;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadKind;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -70,19 +70,27 @@ final class BudgetClient {
                                 statefulSets.join(),
                                 pods.join(),
                                 budgets.join(),
-                                minimums(deployments.join(), hpas.join(), scaled.join())),
+                                minimums(
+                                        Stream.concat(deployments.join().stream(), statefulSets.join().stream())
+                                                .toList(),
+                                        hpas.join(),
+                                        scaled.join())),
                         args.terms(),
                         args.app()));
     }
 
     private static Map<String, Integer> minimums(
-            List<Deployment> deployments,
+            List<? extends HasMetadata> workloads,
             List<HorizontalPodAutoscaler> hpas,
             List<GenericKubernetesResource> scaledObjects) {
         Map<String, Integer> minimums = new TreeMap<>();
-        for (Deployment each : deployments) {
+        for (HasMetadata each : workloads) {
             if (Autoscalers.of(hpas, scaledObjects, List.of(), each) instanceof Autoscalers.Scaler scaler) {
-                minimums.put(each.getMetadata().getName(), scaler.min());
+                minimums.put(
+                        WorkloadKind.of(each)
+                                .orElseThrow()
+                                .app(each.getMetadata().getName()),
+                        scaler.min());
             }
         }
         return minimums;

@@ -4,6 +4,8 @@ import io.jenkins.plugins.greyrelease.disruption.budget.BudgetFinding.Severity;
 import io.jenkins.plugins.greyrelease.disruption.budget.BudgetTerms;
 import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadKind;
+import io.jenkins.plugins.greyrelease.step.AppName;
 import io.jenkins.plugins.greyrelease.step.Argument;
 import io.jenkins.plugins.greyrelease.step.ArgumentReader;
 import io.jenkins.plugins.greyrelease.step.ClusterChoice;
@@ -27,7 +29,7 @@ import java.util.concurrent.CompletableFuture;
  *
  * @param clusters cluster names or {@code label:value} selectors, in order. An empty list means all clusters that run
  *     the app or, if no app is given, all clusters that allow the namespace
- * @param app the only Deployment to check, or empty for all Deployments
+ * @param app the only app to check, such as {@code cart} or {@code statefulset/db}, or empty for all Deployments
  * @param terms the settings for new PodDisruptionBudgets
  * @param fix whether to repair PodDisruptionBudgets
  * @param failOn the types of finding that fail the step; may be empty
@@ -43,10 +45,15 @@ public record PdbGuardArgs(
     static final Parameter<List<String>> CLUSTERS = CommonParameters.CLUSTERS.ifAbsent(
             "all clusters that run the app; if no app is set, all clusters that allow the namespace");
     static final Parameter<String> NAMESPACE = CommonParameters.NAMESPACE.help("Namespace to check in every cluster.");
-    static final Parameter<String> APP =
-            CommonParameters.APP.ifAbsent("all Deployments").help("Name of a single Deployment to check.");
+    static final Parameter<String> APP = AppName.PARAMETER
+            .ifAbsent("all Deployments")
+            .help("Name of a single Deployment to check. For a StatefulSet, write statefulset/NAME.")
+            .check(
+                    text -> AppName.of(text).kind() != WorkloadKind.DAEMON_SET,
+                    "must be a Deployment or a StatefulSet. A PodDisruptionBudget does not protect a DaemonSet, because"
+                            + " neither a drain nor a release evicts its pods");
     static final Parameter<String> MAX_UNAVAILABLE = Parameter.amount("maxUnavailable", "Max unavailable")
-            .byDefault("50%")
+            .ifAbsent("50%; for a StatefulSet, 1")
             .help(
                     "If 'fix' is set, the step creates PodDisruptionBudgets with this maxUnavailable value: a number of pods or a percentage. Must be greater than 0. Percentages are rounded up.")
             .check(
@@ -61,7 +68,7 @@ public record PdbGuardArgs(
     static final Parameter<Set<Severity>> FAIL_ON = Parameter.texts("failOn", "Findings that fail the step")
             .byDefault(List.of("missing", "blocking"))
             .help(
-                    "Types of finding that fail the step: 'missing' (a Deployment has no PodDisruptionBudget), 'blocking' (a PodDisruptionBudget never allows an eviction), 'doubtful' (any other finding, such as a selector that matches no pods or several apps), or 'none' (only report the findings).")
+                    "Types of finding that fail the step: 'missing' (a Deployment, or the StatefulSet in 'app', has no PodDisruptionBudget), 'blocking' (a PodDisruptionBudget never allows an eviction), 'doubtful' (any other finding, such as a selector that matches no pods or several apps), or 'none' (only report the findings).")
             .parsedBy(PdbGuardArgs::failOn);
 
     public static final StepSpec SPEC = StepSpec.of("pdbGuard", "check PodDisruptionBudgets")
@@ -90,15 +97,29 @@ public record PdbGuardArgs(
      */
     public static PdbGuardArgs from(Map<String, Object> given) {
         ArgumentReader reader = new ArgumentReader(SPEC, given);
+        List<String> clusters = reader.get(CLUSTERS);
+        String namespace = reader.get(NAMESPACE);
+        Optional<String> app = reader.find(APP).map(text -> AppName.of(text).toString());
+        // 50% is rounded up, so it would cost a StatefulSet with three pods its quorum.
+        String byDefault = kind(app) == WorkloadKind.STATEFUL_SET ? "1" : "50%";
         PdbGuardArgs args = new PdbGuardArgs(
-                reader.get(CLUSTERS),
-                reader.get(NAMESPACE),
-                reader.find(APP),
-                BudgetTerms.maxUnavailable(reader.get(MAX_UNAVAILABLE)),
+                clusters,
+                namespace,
+                app,
+                BudgetTerms.maxUnavailable(reader.find(MAX_UNAVAILABLE).orElse(byDefault)),
                 reader.get(FIX),
                 reader.get(FAIL_ON));
         reader.end();
         return args;
+    }
+
+    /** The kind of the apps that must have a PodDisruptionBudget. */
+    WorkloadKind kind() {
+        return kind(app);
+    }
+
+    private static WorkloadKind kind(Optional<String> app) {
+        return app.map(text -> AppName.of(text).kind()).orElse(WorkloadKind.DEPLOYMENT);
     }
 
     private static Set<Severity> failOn(Argument argument) {
@@ -121,10 +142,11 @@ public record PdbGuardArgs(
 
     @Override
     public CompletableFuture<List<FleetMember>> members(Fleet fleet) {
-        if (app.isEmpty()) {
+        // The step's role can list StatefulSets, but cannot get one. The run checks that the StatefulSet exists.
+        if (app.isEmpty() || kind() == WorkloadKind.STATEFUL_SET) {
             return CompletableFuture.completedFuture(ClusterChoice.open(fleet, clusters, namespace));
         }
-        return ClusterChoice.running(fleet, clusters, namespace, app.get())
+        return ClusterChoice.running(fleet, clusters, namespace, AppName.of(app.get()))
                 .thenApply(members -> ClusterChoice.allowing(members, namespace));
     }
 

@@ -2,6 +2,7 @@ package io.jenkins.plugins.greyrelease.step.disruption;
 
 import io.jenkins.plugins.greyrelease.disruption.budget.BudgetFinding;
 import io.jenkins.plugins.greyrelease.disruption.budget.BudgetReview;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadKind;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,7 +41,11 @@ final class PdbGuardReport {
         reviews.forEach((name, review) -> {
             Map<String, Object> cluster = new LinkedHashMap<>();
             cluster.put("cluster", name);
-            cluster.put("deployments", review.apps());
+            boolean isStatefulSet = args.kind() == WorkloadKind.STATEFUL_SET;
+            cluster.put("deployments", isStatefulSet ? 0 : review.apps());
+            if (isStatefulSet) {
+                cluster.put("statefulSets", review.apps());
+            }
             cluster.put("changed", List.copyOf(done.getOrDefault(name, List.of())));
             cluster.put(
                     "findings",

@@ -4,6 +4,7 @@ import io.jenkins.plugins.greyrelease.disruption.budget.BudgetRepair;
 import io.jenkins.plugins.greyrelease.disruption.budget.BudgetReview;
 import io.jenkins.plugins.greyrelease.kube.KubeException;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadKind;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
 import io.jenkins.plugins.greyrelease.runtime.CountText;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
@@ -81,6 +82,12 @@ final class PdbGuardRun extends AbstractTask {
             end(
                     Status.REFUSED,
                     UnknownAppException.inNamespace(args.namespace()).getMessage());
+        } else if (args.kind() == WorkloadKind.STATEFUL_SET
+                && reviews.values().stream().allMatch(review -> review.apps() == 0)) {
+            end(
+                    Status.REFUSED,
+                    args.app().orElseThrow() + " does not exist in namespace " + args.namespace() + " of "
+                            + String.join(", ", reviews.keySet()) + ". Check the app name and the namespace");
         } else if (args.fix()) {
             dryRun();
         } else {
@@ -89,7 +96,8 @@ final class PdbGuardRun extends AbstractTask {
     }
 
     private void logFindings(String cluster, BudgetReview review) {
-        host.log("[" + cluster + "] checked " + CountText.of(review.apps(), "Deployment") + " in namespace "
+        host.log("[" + cluster + "] checked "
+                + CountText.of(review.apps(), args.kind().title()) + " in namespace "
                 + args.namespace() + ": "
                 + (review.findings().isEmpty()
                         ? "no findings"
