@@ -107,6 +107,12 @@ final class DrainInformers implements AutoCloseable {
                 .only(selector);
     }
 
+    List<Pod> daemonSetPods(String node) {
+        return pods.all().stream()
+                .filter(pod -> DrainedPods.node(pod).equals(node) && DrainedPods.ofDaemonSet(pod))
+                .toList();
+    }
+
     /** Updates the cache with the Node that the API server returned after a write. */
     void written(Node node) {
         nodes.written(node);

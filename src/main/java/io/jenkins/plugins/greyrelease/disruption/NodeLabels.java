@@ -2,6 +2,7 @@ package io.jenkins.plugins.greyrelease.disruption;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
+import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import java.util.Locale;
 import java.util.Map;
@@ -17,10 +18,10 @@ import java.util.TreeMap;
  */
 public record NodeLabels(String id, Phase phase, int round) {
     /** The label for the maintenance id. */
-    public static final String ID = "grey-release/maintenance";
+    public static final String ID = ReleaseLabels.MAINTENANCE;
 
     /** The label for the {@link Phase}. */
-    public static final String PHASE = "grey-release/maintenance-phase";
+    public static final String PHASE = ReleaseLabels.MAINTENANCE_PHASE;
 
     /** The label for the number of the group (round) in which the node is drained, starting at 1. */
     public static final String ROUND = "grey-release/maintenance-round";

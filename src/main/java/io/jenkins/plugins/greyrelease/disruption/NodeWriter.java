@@ -1,9 +1,11 @@
 package io.jenkins.plugins.greyrelease.disruption;
 
 import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.KubeException;
 import io.jenkins.plugins.greyrelease.kube.WriteOptions;
+import io.jenkins.plugins.greyrelease.release.snapshot.MaintainedNodes;
 import io.jenkins.plugins.greyrelease.runtime.Backoff;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
 import java.time.Duration;
@@ -27,9 +29,14 @@ final class NodeWriter {
     private final DrainContext context;
     private final Backoff backoff;
     private final Consumer<Node> onWritten;
+    private final Function<String, List<Pod>> daemonSetPods;
 
-    /** @param onWritten receives each node as returned by the API server */
-    NodeWriter(DrainContext context, Consumer<Node> onWritten) {
+    /**
+     * @param onWritten receives each node as returned by the API server
+     * @param daemonSetPods returns the DaemonSet pods on the node with the given name
+     */
+    NodeWriter(DrainContext context, Consumer<Node> onWritten, Function<String, List<Pod>> daemonSetPods) {
+        this.daemonSetPods = daemonSetPods;
         this.context = context;
         this.onWritten = onWritten;
         this.backoff = new Backoff(context.ids(), Duration.ofMillis(500), Duration.ofSeconds(30));
@@ -100,6 +107,10 @@ final class NodeWriter {
         context.cluster()
                 .get(Kind.NODE, null, left.peek())
                 .thenCompose(node -> change.apply(node)
+                        .map(changed -> MaintainedNodes.withRestarts(
+                                node,
+                                changed,
+                                () -> daemonSetPods.apply(node.getMetadata().getName())))
                         .map(changed -> context.cluster().update(Kind.NODE, node, changed, WriteOptions.FOR_REAL))
                         .orElse(CompletableFuture.completedFuture(null)))
                 .whenCompleteAsync(

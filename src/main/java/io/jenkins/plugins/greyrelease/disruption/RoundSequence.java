@@ -55,7 +55,7 @@ final class RoundSequence {
         this.elsewhere = elsewhere;
         this.end = end;
         this.readyNodesWait = new ReadyNodesWait(spec, context);
-        this.writer = new NodeWriter(context, informers::written);
+        this.writer = new NodeWriter(context, informers::written, informers::daemonSetPods);
     }
 
     /** Whether the initial checks have passed. */

@@ -13,8 +13,9 @@ import java.util.stream.Stream;
  * Detects failing pods of the new version, and takes the reason from their status.
  *
  * @param stable the workload whose labels record the most recently completed batch
+ * @param nodes excuses the restarts that a node maintenance has caused
  */
-public record PodHealth(HasMetadata stable, List<Pod> pods) {
+public record PodHealth(HasMetadata stable, List<Pod> pods, MaintainedNodes nodes) {
     /**
      * The number of restarts at which a crash loop counts as a failure. A starting pod can need a few restarts, for
      * example because a dependency is not available yet.
@@ -24,10 +25,15 @@ public record PodHealth(HasMetadata stable, List<Pod> pods) {
     private static final Comparator<Pod> BY_AGE = Comparator.comparing(PodState::created)
             .thenComparing(pod -> pod.getMetadata().getName());
 
+    /** For pods that a drain evicts before it touches their node. */
+    public PodHealth(HasMetadata stable, List<Pod> pods) {
+        this(stable, pods, MaintainedNodes.NONE);
+    }
+
     /** Describes an invalid image name or a crash loop. Both make a batch fail before its progress deadline. */
     public Optional<String> fatal() {
         return pods.stream()
-                .filter(pod -> PodDiagnosis.waits(pod, "InvalidImageName") || crashLoop(pod))
+                .filter(pod -> PodDiagnosis.waits(pod, "InvalidImageName") || crashLoop(pod) && !nodes.excuses(pod))
                 .findFirst()
                 .map(pod -> named(pod) + ": " + PodDiagnosis.of(pod).orElse("keeps crashing"));
     }
@@ -39,18 +45,18 @@ public record PodHealth(HasMetadata stable, List<Pod> pods) {
     public Optional<String> sinceReached() {
         if (restarts() > Workloads.number(stable, ReleaseLabels.RESTARTS, 0)) {
             return settled()
-                    .max(Comparator.comparingInt(PodState::failures))
+                    .max(Comparator.comparingInt(nodes::failures))
                     .map(worst -> named(worst) + " restarted after it had become ready" + because(worst));
         }
         return settled()
-                .filter(PodState::turnedUnready)
+                .filter(pod -> PodState.turnedUnready(pod) && !nodes.excuses(pod))
                 .findFirst()
                 .map(pod -> named(pod) + " was ready but is no longer ready" + because(pod));
     }
 
     /** Returns the restart count of the pods that were serving at the end of the most recently completed batch. */
     public int restarts() {
-        return settled().mapToInt(PodState::failures).sum();
+        return settled().mapToInt(nodes::failures).sum();
     }
 
     /** Describes the problem of the first pod that is not ready and reports one. */

@@ -172,6 +172,21 @@ public final class ReleaseLabels {
     /** The name of the node maintenance that set {@link #DRAINED}. Set on both Deployments. */
     public static final String DRAINED_BY = PREFIX + "drained-by";
 
+    /** The ID of the maintenance that has cordoned a node. */
+    public static final String MAINTENANCE = PREFIX + "maintenance";
+
+    /** The progress of a node in its maintenance. */
+    public static final String MAINTENANCE_PHASE = PREFIX + "maintenance-phase";
+
+    /** An annotation on a node in maintenance: the unplanned restarts of its DaemonSet pods before the cordon. */
+    public static final String RESTARTS_AT_CORDON = PREFIX + "maintenance-restarts";
+
+    /** An annotation on a node: the restarts of its DaemonSet pods during maintenances. It stays afterwards. */
+    public static final String PLANNED_RESTARTS = PREFIX + "planned-restarts";
+
+    /** Set on a DaemonSet while its release waits only for nodes in maintenance. It suspends the progress deadline. */
+    public static final String AWAITS_MAINTENANCE = PREFIX + "awaits-maintenance";
+
     /**
      * An annotation that saves a ReplicaSet's labels as JSON while the release has temporarily removed them. Such a
      * ReplicaSet is called "parked".

@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.api.model.TolerationBuilder;
 import io.jenkins.plugins.greyrelease.kube.ApiTimes;
 import io.jenkins.plugins.greyrelease.kube.NodeFit;
 import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
+import io.jenkins.plugins.greyrelease.release.snapshot.MaintainedNodes;
 import io.jenkins.plugins.greyrelease.release.snapshot.PodState;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -66,18 +67,31 @@ final class DaemonSetNodes {
             Optional<Pod> pod =
                     Optional.ofNullable(byNode.get(node.getMetadata().getName()));
             boolean isAllowed = fit.allows(node);
-            if (isAllowed || pod.isPresent()) {
+            // A rollback must not wait for a maintenance, which can take hours.
+            boolean isInMaintenance = !input.restores() && MaintainedNodes.isInMaintenance(node);
+            if (isAllowed || pod.isPresent() || isInMaintenance && isAllowedWhenReady(fit, node)) {
                 Optional<Pod> active = pod.filter(PodState::active);
                 places.add(new Place(
                         node.getMetadata().getName(),
                         active,
                         active.filter(input::isUpdated).isPresent(),
                         Objects.requireNonNullElse(node.getMetadata().getLabels(), Map.of()),
-                        skipReason(input, node, pod, isAllowed)));
+                        isInMaintenance ? Optional.empty() : skipReason(input, node, pod, isAllowed),
+                        isInMaintenance));
             }
         });
         places.sort(Comparator.comparing(Place::name));
         return places;
+    }
+
+    /** A node that reboots between its old and its new pod is tainted, but must still count as unavailable. */
+    private static boolean isAllowedWhenReady(NodeFit fit, Node node) {
+        Stream<Toleration> down = Stream.of("not-ready", "unreachable").map(key -> toleration(key, "NoSchedule"));
+        return new NodeFit(
+                        fit.selector(),
+                        fit.terms(),
+                        Stream.concat(fit.tolerations().stream(), down).toList())
+                .allows(node);
     }
 
     /** Until the pod is scheduled, only the affinity that the controller has added names its node. */

@@ -11,6 +11,7 @@ import io.jenkins.plugins.greyrelease.plan.Problems;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.WorkloadPolicy;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction;
+import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.runtime.CountText;
 import java.util.ArrayList;
@@ -51,11 +52,11 @@ final class DaemonSetPods implements PodReplacement {
                 .map(place.labels()::get)
                 .orElse("");
         List<Place> outdated = scope.stream()
-                .filter(Place::isOutdated)
+                .filter(each -> each.isOutdated() && !each.isInMaintenance())
                 .sorted(Comparator.comparing(group))
                 .toList();
         if (missing <= 0 || outdated.isEmpty()) {
-            return view.awaitPods();
+            return await(view);
         }
         // Replacing a pod that is not ready makes no further pod unavailable.
         List<Place> broken = outdated.stream().filter(each -> !each.isReady()).toList();
@@ -70,7 +71,7 @@ final class DaemonSetPods implements PodReplacement {
                 || unavailable.stream()
                         .anyMatch(
                                 each -> !each.isOutdated() && !group.apply(each).equals(current))) {
-            return view.awaitPods();
+            return await(view);
         }
         return view.awaitMinReady()
                 .orElseGet(() -> delete(
@@ -78,6 +79,20 @@ final class DaemonSetPods implements PodReplacement {
                                 .filter(each -> group.apply(each).equals(current))
                                 .limit(Math.min(missing, allowed)),
                         ""));
+    }
+
+    private static RolloutAction await(InPlaceView view) {
+        if (!view.lacksOnlyMaintainedNodes()) {
+            return view.awaitPods();
+        }
+        String what = "the maintenance of " + Place.names(view.inMaintenance()) + " to end";
+        return view.awaitsMaintenance()
+                ? view.await(what)
+                : view.edit()
+                        .label(ReleaseLabels.AWAITS_MAINTENANCE, "true")
+                        .write("suspending the progress deadline of "
+                                + view.settings().title() + " to wait for " + what
+                                + ". If the maintenance has failed, rerun it or uncordon its nodes");
     }
 
     private static RolloutAction delete(Stream<Place> places, String remark) {
@@ -125,7 +140,14 @@ final class DaemonSetPods implements PodReplacement {
                     + " selector, affinity and tolerations separately");
         }
         checkLabels(named, included, spec.workload(), problems);
-        List<Place> unready = included.stream().filter(each -> !each.isReady()).toList();
+        List<Place> maintained = places.stream().filter(Place::isInMaintenance).toList();
+        if (!maintained.isEmpty()) {
+            warnings.add(named + " has nodes in maintenance (" + Place.names(maintained)
+                    + "). They count as unavailable, and the release cannot finish until they are uncordoned");
+        }
+        List<Place> unready = included.stream()
+                .filter(each -> !each.isReady() && !each.isInMaintenance())
+                .toList();
         if (!unready.isEmpty()) {
             warnings.add(named + " has no ready pod on " + Place.names(unready)
                     + ". Those nodes are updated first, and the batch fails if their new pods do not become ready");

@@ -10,7 +10,6 @@ import io.jenkins.plugins.greyrelease.release.decide.CheckProgressDecision;
 import io.jenkins.plugins.greyrelease.release.decide.LockDecision;
 import io.jenkins.plugins.greyrelease.release.decide.WorkloadDecision;
 import io.jenkins.plugins.greyrelease.release.snapshot.PodHealth;
-import io.jenkins.plugins.greyrelease.release.snapshot.PodState;
 import io.jenkins.plugins.greyrelease.release.state.FinishStep;
 import io.jenkins.plugins.greyrelease.release.state.HoldState;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
@@ -109,7 +108,7 @@ record InPlaceDecision(InPlaceView view, UpdateStrategyHold hold, PodReplacement
     }
 
     private PodHealth health() {
-        return new PodHealth(view.stable(), view.updated());
+        return new PodHealth(view.stable(), view.updated(), view.nodes());
     }
 
     @Override
@@ -201,7 +200,7 @@ record InPlaceDecision(InPlaceView view, UpdateStrategyHold hold, PodReplacement
                 .label(ReleaseLabels.SETTLED, view.updated().size())
                 .label(
                         ReleaseLabels.RESTARTS,
-                        view.updated().stream().mapToInt(PodState::failures).sum())
+                        view.updated().stream().mapToInt(view.nodes()::failures).sum())
                 .writeLive("recording on " + title() + " that batch " + goal.batch() + " is ready"));
     }
 

@@ -4,6 +4,7 @@ import io.jenkins.plugins.greyrelease.release.ReleaseEvent;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction;
 import io.jenkins.plugins.greyrelease.release.action.WorkloadEdit;
 import io.jenkins.plugins.greyrelease.release.snapshot.PodHealth;
+import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.runtime.Durations;
 import java.time.Duration;
 import java.util.List;
@@ -42,6 +43,12 @@ record InPlaceRollout(InPlaceView view, UpdateStrategyHold hold, PodReplacement 
         int wanted = Math.min(size, scope.size());
         boolean isDone = scope.stream().filter(Place::isUpdated).count() >= wanted
                 && view.included().stream().allMatch(each -> each.isReady() || each.isOutdated());
+        if (view.awaitsMaintenance() && (isDone || !view.lacksOnlyMaintainedNodes())) {
+            // Like every write, this one restarts the progress deadline.
+            return Optional.of(view.edit()
+                    .without(ReleaseLabels.AWAITS_MAINTENANCE)
+                    .write("recording on " + view.settings().title() + " that the wait for node maintenance is over"));
+        }
         if (isDone) {
             return pods.cancel(view).or(view::awaitMinReady);
         }

@@ -1,6 +1,7 @@
 package io.jenkins.plugins.greyrelease.release.workload.inplace;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.jenkins.plugins.greyrelease.kube.Kind;
@@ -8,6 +9,7 @@ import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction;
 import io.jenkins.plugins.greyrelease.release.action.RolloutGoal;
 import io.jenkins.plugins.greyrelease.release.snapshot.AppSnapshot;
+import io.jenkins.plugins.greyrelease.release.snapshot.MaintainedNodes;
 import io.jenkins.plugins.greyrelease.release.snapshot.PodState;
 import io.jenkins.plugins.greyrelease.release.snapshot.RolloutView;
 import io.jenkins.plugins.greyrelease.release.state.HoldState;
@@ -113,6 +115,30 @@ record InPlaceView(
 
     boolean hasOutdated() {
         return included().stream().anyMatch(Place::isOutdated);
+    }
+
+    /** There are no nodes in the snapshot of a StatefulSet, whose pods a drain evicts. */
+    MaintainedNodes nodes() {
+        return new MaintainedNodes(snapshot.related(Node.class));
+    }
+
+    List<Place> inMaintenance() {
+        return places.stream().filter(Place::isInMaintenance).toList();
+    }
+
+    /** Whether nodes are in maintenance, and no new pod on another node is missing or unready. */
+    boolean lacksOnlyMaintainedNodes() {
+        return !inMaintenance().isEmpty()
+                && included().stream().allMatch(each -> each.isInMaintenance() || each.isReady() || each.isOutdated());
+    }
+
+    boolean awaitsMaintenance() {
+        return !stableLabel(ReleaseLabels.AWAITS_MAINTENANCE).isEmpty();
+    }
+
+    @Override
+    public Duration untilDeadline() {
+        return awaitsMaintenance() ? settings.progressDeadline() : RolloutView.super.untilDeadline();
     }
 
     long terminating() {

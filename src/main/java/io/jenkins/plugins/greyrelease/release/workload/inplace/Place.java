@@ -21,9 +21,15 @@ import java.util.stream.Collectors;
  * @param isUpdated whether the pod has the workload's current pod template
  * @param labels the labels of the node; empty for a StatefulSet
  * @param skipReason why the release neither replaces this pod nor waits for it
+ * @param isInMaintenance whether a maintenance can take the node down at any moment. Its pod never counts as ready
  */
 record Place(
-        String name, Optional<Pod> pod, boolean isUpdated, Map<String, String> labels, Optional<String> skipReason) {
+        String name,
+        Optional<Pod> pod,
+        boolean isUpdated,
+        Map<String, String> labels,
+        Optional<String> skipReason,
+        boolean isInMaintenance) {
 
     boolean isOutdated() {
         return pod.isPresent() && !isUpdated;
@@ -34,7 +40,7 @@ record Place(
     }
 
     boolean isReady() {
-        return pod.filter(PodState::ready).isPresent();
+        return !isInMaintenance && pod.filter(PodState::ready).isPresent();
     }
 
     boolean isSkipped() {

@@ -45,7 +45,8 @@ final class StatefulSetPods implements PodReplacement {
                 .mapToObj(i -> set.getMetadata().getName() + "-" + (start + replicas - 1 - i))
                 .map(name -> {
                     Optional<Pod> pod = Optional.ofNullable(active.get(name));
-                    return new Place(name, pod, pod.filter(input::isUpdated).isPresent(), Map.of(), Optional.empty());
+                    return new Place(
+                            name, pod, pod.filter(input::isUpdated).isPresent(), Map.of(), Optional.empty(), false);
                 })
                 .toList();
     }
