@@ -147,8 +147,8 @@ public final class FleetDecision {
      * Locks the next cluster early, in two cases.
      *
      * <p>In the first case, only one cluster is locked, and it is about to finish and be unlocked. If the process died
-     * before locking the next cluster, no label would show that a release is in progress. If the next cluster is already
-     * starting a batch, the finishing cluster waits until that lock has been seen.
+     * before locking the next cluster, no label would show that a release is in progress. If the next cluster is
+     * already starting a batch, the finishing cluster waits until that lock has been seen.
      *
      * <p>In the second case, no locked cluster is reachable. Commands are sent through labels, so a command can arrive
      * only through a cluster that is both locked and reachable.
