@@ -92,7 +92,7 @@ class HelmTemplateTest {
         exitCode = Programs.NOT_INSTALLED;
 
         assertThat(render("chart=.")).isEmpty();
-        assertThat(assumed).singleElement().asString().contains("helm is not installed", "generated Deployment");
+        assertThat(assumed).singleElement().asString().contains("helm is not installed", "generated workload");
     }
 
     @Test
