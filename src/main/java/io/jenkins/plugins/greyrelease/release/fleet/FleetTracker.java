@@ -145,7 +145,7 @@ final class FleetTracker {
                     Kind.PAUSED, paused(Message.of("event.still-paused", "the release is still {0}", cause)));
         } else if (state.intent() == Intent.BACK) {
             reason = rollbackReason;
-            publisher.publishMessage(Kind.ROLLING_BACK, rollsBack());
+            onRollbackStart();
         }
     }
 
@@ -224,13 +224,16 @@ final class FleetTracker {
         }
         state = next;
         if (startsRollback) {
-            publisher.publishMessage(Kind.ROLLING_BACK, rollsBack());
-            for (ClusterRollout rollout : rollouts.values()) {
-                if (rollout.context().alreadyReleased()) {
-                    // The cluster already ran the new version, so this release has nothing to roll back.
-                    state = state.with(
-                            state.progressOf(rollout.context().name()).at(Stage.UNTOUCHED));
-                }
+            onRollbackStart();
+        }
+    }
+
+    private void onRollbackStart() {
+        publisher.publishMessage(Kind.ROLLING_BACK, rollsBack());
+        for (ClusterRollout rollout : rollouts.values()) {
+            if (rollout.context().alreadyReleased()) {
+                // The cluster already ran the new version, so this release has nothing to roll back.
+                state = state.with(state.progressOf(rollout.context().name()).at(Stage.UNTOUCHED));
             }
         }
     }
