@@ -47,6 +47,9 @@ import java.util.stream.Stream;
  * </ol>
  */
 final class TrafficDecision {
+    /** A stalled controller must not keep requests on a bad version for longer than this. */
+    private static final Duration CONTROLLER_WAIT = Duration.ofSeconds(30);
+
     private final RolloutView view;
     private final AppRoutes appRoutes;
     private final TrafficPolicy policy;
@@ -136,12 +139,21 @@ final class TrafficDecision {
             boolean mayBeInUse = !appRoutes.services().generated().isEmpty();
             return shares.removesPods() && mayBeInUse
                             || waits && currentShares().findAny().isPresent()
-                    ? withdraw(shares.backward(), "").or(this::awaitGateways)
+                    ? awaitOldPods().or(() -> withdraw(shares.backward(), "")).or(this::awaitGateways)
                     : Optional.empty();
         }
         boolean isReached = decided instanceof Reached reached && reached.end() == End.BATCH;
         return shares.removesPods() || isReached
                 ? advance(shares.forward(currentShares().anyMatch(share -> share == TrafficPolicy.ALL)))
+                : Optional.empty();
+    }
+
+    /** Keeps requests away from old pods that a slow controller might still delete. */
+    private Optional<RolloutAction> awaitOldPods() {
+        Duration left = CONTROLLER_WAIT.minus(view.idle());
+        boolean movesRequests = currentShares().anyMatch(share -> share > shares.backward());
+        return movesRequests && !view.areOldPodsSettled() && left.compareTo(Duration.ZERO) > 0
+                ? Optional.of(new Wait("the controllers to observe the size of the old version", left))
                 : Optional.empty();
     }
 

@@ -39,6 +39,14 @@ public interface RolloutView {
     /** The pods of the target version, whose template is in {@link #settings}. */
     RevisionPods newPods();
 
+    /**
+     * Whether the controllers have processed every change of the old version's size. Until then, an old pod that is
+     * serving might still be deleted because of an earlier scale-down.
+     */
+    default boolean areOldPodsSettled() {
+        return true;
+    }
+
     /** The app's desired pod count. */
     int desired();
 

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.Selector;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction;
 import io.jenkins.plugins.greyrelease.release.action.RolloutGoal;
 import io.jenkins.plugins.greyrelease.release.snapshot.AppSnapshot;
@@ -198,6 +199,11 @@ public record DeploymentView(
     /** The maximum number of pods in both versions together. */
     int ceiling() {
         return desired() + maxSurge();
+    }
+
+    @Override
+    public boolean areOldPodsSettled() {
+        return WorkloadFields.isObserved(stable) && oldPods.sets().stream().allMatch(WorkloadFields::isObserved);
     }
 
     /**
