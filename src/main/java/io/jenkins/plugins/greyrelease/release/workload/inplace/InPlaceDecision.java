@@ -142,6 +142,8 @@ record InPlaceDecision(InPlaceView view, UpdateStrategyHold hold, PodReplacement
     /** Whether a scale-down or the loss of nodes has removed all new pods, so that the check tests nothing. */
     private boolean hasLostBatch() {
         return !view.restores()
+                && view.goal() instanceof RolloutGoal.Grow grow
+                && grow.batch() <= Workloads.number(view.stable(), ReleaseLabels.REACHED, 0)
                 && view.isSynced()
                 && Workloads.number(view.stable(), ReleaseLabels.SETTLED, 0) > 0
                 && view.hasOutdated()
