@@ -137,6 +137,10 @@ public record Kind<T extends HasMetadata>(
     public static final Kind<GenericKubernetesResource> TRAEFIK_INGRESS_ROUTE =
             custom("traefik.io", "v1alpha1", "IngressRoute", "ingressroutes");
 
+    /** The same kind in the API group of Traefik 2. */
+    public static final Kind<GenericKubernetesResource> TRAEFIK_2_INGRESS_ROUTE =
+            custom("traefik.containo.us", "v1alpha1", "IngressRoute", "ingressroutes");
+
     private static <T extends HasMetadata> Kind<T> namespaced(
             Class<T> type, String group, String version, String plural) {
         return new Kind<>(type, group, version, type.getSimpleName(), plural, true);

@@ -125,6 +125,7 @@ public record Role(
                                             Kind.VIRTUAL_SERVICE,
                                             Kind.DESTINATION_RULE,
                                             Kind.TRAEFIK_INGRESS_ROUTE,
+                                            Kind.TRAEFIK_2_INGRESS_ROUTE,
                                             Kind.SCALED_OBJECT)
                                     .map(RbacPermission::toApply),
                             Stream.of(Kind.STATEFUL_SET, Kind.DAEMON_SET)

@@ -40,6 +40,7 @@ public final class KnownKinds {
             Kind.GRPC_ROUTE,
             Kind.VIRTUAL_SERVICE,
             Kind.TRAEFIK_INGRESS_ROUTE,
+            Kind.TRAEFIK_2_INGRESS_ROUTE,
             Kind.INGRESS,
             Kind.INGRESS_CLASS,
             Kind.TCP_ROUTE,

@@ -39,6 +39,7 @@ public record ObjectKinds(List<String> additional) {
             "virtualservices.networking.istio.io",
             "destinationrules.networking.istio.io",
             "ingressroutes.traefik.io",
+            "ingressroutes.traefik.containo.us",
             "scaledobjects.keda.sh");
 
     public ObjectKinds {
