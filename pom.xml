@@ -541,6 +541,8 @@
               <outputDirectory>${project.build.directory}/plugin</outputDirectory>
               <classesDirectory>${project.build.directory}/plugin/classes</classesDirectory>
               <archive>
+                <!-- The plugin archive compresses this JAR as a whole, which is about 1 MB smaller -->
+                <compress>false</compress>
                 <manifestFile>${project.build.directory}/plugin/MANIFEST.MF</manifestFile>
               </archive>
             </configuration>
