@@ -239,7 +239,7 @@ class RealHelmTest {
         assertThat(first.statuses()).containsExactly("deployed");
 
         plainUpgrade("setsPaused=true");
-        assertRejected("setsPaused=false", "sets spec.paused in the deployed chart");
+        assertRejected("setsPaused=false", "sets spec.paused in the deployed or the new chart");
         assertThat(first.startedPods).isEmpty();
     }
 
