@@ -16,7 +16,12 @@ public final class WorkloadFields {
 
     /** Returns a shallow copy of the workload with a different pod template. */
     public static <T extends HasMetadata> T withTemplate(T workload, PodTemplateSpec template) {
-        return ObjectShape.with(workload, "spec", ObjectShape.with(spec(workload), "template", template));
+        return withSpec(workload, "template", template);
+    }
+
+    /** Returns a shallow copy of the workload with a different value in one field of {@code spec}. */
+    public static <T extends HasMetadata> T withSpec(T workload, String field, Object value) {
+        return ObjectShape.with(workload, "spec", ObjectShape.with(spec(workload), field, value));
     }
 
     public static LabelSelector selector(HasMetadata workload) {
@@ -33,7 +38,7 @@ public final class WorkloadFields {
 
     /** Returns a shallow copy of a Deployment or StatefulSet with a different replica count. */
     public static <T extends HasMetadata> T withReplicas(T workload, int replicas) {
-        return ObjectShape.with(workload, "spec", ObjectShape.with(spec(workload), "replicas", replicas));
+        return withSpec(workload, "replicas", replicas);
     }
 
     public static int readyReplicas(HasMetadata workload) {

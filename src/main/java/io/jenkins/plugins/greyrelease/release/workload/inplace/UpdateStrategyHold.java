@@ -28,8 +28,7 @@ abstract class UpdateStrategyHold implements WorkloadHold {
     }
 
     static HasMetadata withStrategy(HasMetadata workload, Object strategy) {
-        return ObjectShape.with(
-                workload, "spec", ObjectShape.with(ObjectShape.get(workload, "spec"), "updateStrategy", strategy));
+        return WorkloadFields.withSpec(workload, "updateStrategy", strategy);
     }
 
     /** Whether a tool deletes this field, because only the earlier manifest has it. */
