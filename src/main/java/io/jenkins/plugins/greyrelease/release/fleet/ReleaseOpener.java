@@ -68,6 +68,10 @@ final class ReleaseOpener {
     private String reportedProblems = "";
 
     private int attempts;
+
+    /** Whether any attempt has found the release in progress. A later attempt might reach none of its clusters. */
+    private boolean isInProgress;
+
     private boolean closed;
     /** Whether this is a rollback and the release to undo was no longer in progress. */
     private volatile boolean gone;
@@ -275,12 +279,13 @@ final class ReleaseOpener {
      */
     private void retry(ReleaseStart.Result.Unanswered unanswered, IfBusyChoice choice) {
         String problems = Message.list(unanswered.problems()).text();
-        if (pendingCommands.stopped() && !unanswered.inProgress()) {
+        isInProgress |= unanswered.inProgress();
+        if (pendingCommands.stopped() && !isInProgress) {
             callback.refuse(Message.of(
                     "status.stopped-early", "stopped by {0} before anything was changed", pendingCommands.by()));
             return;
         }
-        if (!unanswered.inProgress() && ++attempts >= MAX_ATTEMPTS) {
+        if (!isInProgress && ++attempts >= MAX_ATTEMPTS) {
             unanswered.clusters().forEach(cluster -> abandoned.put(cluster, "the release did not start"));
             refused(Message.plain("a cluster is still unreachable or is returning errors after " + MAX_ATTEMPTS
                     + " attempts: " + problems + ". This run has changed nothing. Fix or exclude the cluster, then run"
@@ -288,9 +293,8 @@ final class ReleaseOpener {
                     + " that cluster, the next run will resume that release"));
             return;
         }
-        boolean isRollback = spec.isRollback()
-                && !unanswered.inProgress()
-                && !unanswered.clusters().isEmpty();
+        boolean isRollback =
+                spec.isRollback() && !isInProgress && !unanswered.clusters().isEmpty();
         if (isRollback && attempts > 1) {
             without.addAll(unanswered.clusters());
             unanswered.clusters().forEach(cluster -> abandoned.put(cluster, "the cluster was not rolled back"));
