@@ -155,7 +155,7 @@ public final class LockstepDecision {
                         LockDecision.lock(
                                         view.edit(),
                                         view,
-                                        ReleasePhase.BACK,
+                                        rollbackPhase(),
                                         view.requested().stable())
                                 .writeLive("locking " + view.settings().title()
                                         + " again, to roll back the other objects"),
@@ -190,11 +190,8 @@ public final class LockstepDecision {
     private RolloutAction back(RolloutAction own) {
         if (!view.settings().revert() && !view.rollsBack()) {
             // Record the rollback first. After a crash, the release must not continue with restored objects.
-            ReleasePhase phase = view.goal() instanceof RolloutGoal.Back back && back.all()
-                    ? ReleasePhase.BACK_ALL
-                    : ReleasePhase.BACK;
             return view.edit()
-                    .label(ReleaseLabels.PHASE, phase.label())
+                    .label(ReleaseLabels.PHASE, rollbackPhase().label())
                     .without(ReleaseLabels.PAUSED)
                     .write("rolling back release " + mark.release() + " of " + mark.app());
         }
@@ -217,6 +214,10 @@ public final class LockstepDecision {
                 .map(each -> each.follower().fields().named())
                 .toList();
         return restore().afterPods().or(() -> restore().report(left)).orElseGet(() -> withFields(own, true));
+    }
+
+    private ReleasePhase rollbackPhase() {
+        return view.goal() instanceof RolloutGoal.Back back && back.all() ? ReleasePhase.BACK_ALL : ReleasePhase.BACK;
     }
 
     /** Moves all Deployments at once. Only the app's promotion waits, because it cannot be interrupted. */
