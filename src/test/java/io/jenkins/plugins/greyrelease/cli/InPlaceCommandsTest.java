@@ -59,7 +59,7 @@ class InPlaceCommandsTest {
         grey(
                 Duration.ofSeconds(40),
                 ExitCodes.ABORTED,
-                "run --app " + app + " --image db:v2 --batches 1,1,rest --no-check --min-ready-seconds 60");
+                "run --app " + app + " --image db:v2 --batches 1,1,rest --no-check --min-ready-seconds 90");
     }
 
     private void assertRuns(String image) throws Exception {
