@@ -1,7 +1,5 @@
 package io.jenkins.plugins.greyrelease.step.release;
 
-import java.util.Set;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
