@@ -1,4 +1,4 @@
-# The minimum permissions for canaryBatch and rollback.
+# The minimum permissions for canaryBatch, releaseGroup and rollback.
 # Bind this role in each namespace that you release to, as shown in binding.yaml.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole

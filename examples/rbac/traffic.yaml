@@ -1,5 +1,5 @@
-# Needed in addition to release.yaml for `canaryBatch(traffic: …)` and `blueGreen`, which create two temporary Services
-# and set the weights of routes. Bind this role as shown in binding.yaml.
+# Needed in addition to release.yaml for `blueGreen` and for releases with `traffic`, which create two temporary
+# Services and set the weights of routes. Bind this role as shown in binding.yaml.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

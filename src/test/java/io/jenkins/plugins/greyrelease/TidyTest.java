@@ -97,6 +97,7 @@ class TidyTest {
                     || lines.get(start).endsWith(";")
                     || lines.get(start).contains(" record ")
                     || lines.get(start).contains(" new ")
+                    || lines.get(start).contains(" return ")
                     || lines.get(start).contains("->")
                     || !matcher.matches()) {
                 continue;

@@ -15,6 +15,7 @@ import io.jenkins.plugins.greyrelease.release.overview.PastRelease;
 import io.jenkins.plugins.greyrelease.release.overview.PastRelease.UserAction;
 import io.jenkins.plugins.greyrelease.release.overview.ReleaseHistory;
 import io.jenkins.plugins.greyrelease.release.overview.ReleaseHistory.AppAction;
+import io.jenkins.plugins.greyrelease.release.state.GroupDetails;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseStartDetails;
 import io.jenkins.plugins.greyrelease.runtime.CountText;
 import io.jenkins.plugins.greyrelease.runtime.Durations;
@@ -144,9 +145,16 @@ final class HistoryCommand extends FleetCommand {
                 .orElse("(details of how this release started are no longer stored)");
         lines.add(DATE_TIME.format(release.started()) + "  " + release.key().describe() + "  " + what + "  "
                 + end(release));
-        lines.add("  " + (release.by().isEmpty() ? "" : "by " + release.by() + ", ") + "release " + release.release()
+        lines.add("  " + (release.by().isEmpty() ? "" : "by " + release.by() + ", ")
+                + release.group().map(GroupDetails::describe).orElse("release " + release.release())
                 + release.startDetails().map(HistoryCommand::plan).orElse(""));
-        StatusText.workloads(release.workloads()).ifPresent(lines::add);
+        release.group()
+                .ifPresent(group -> lines.add("  stages: " + group.layout().describe()));
+        if (release.group()
+                .filter(group -> group.release().equals(release.release()))
+                .isEmpty()) {
+            StatusText.workloads(release.workloads()).ifPresent(lines::add);
+        }
         appendActions(release.actions(), lines);
         return lines;
     }

@@ -12,6 +12,7 @@ import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.Releases;
 import io.jenkins.plugins.greyrelease.release.Releases.IfBusy;
 import io.jenkins.plugins.greyrelease.release.fleet.ReleaseEngine;
+import io.jenkins.plugins.greyrelease.release.remote.InterruptedGroup;
 import io.jenkins.plugins.greyrelease.release.remote.ReleasesInProgress;
 import io.jenkins.plugins.greyrelease.release.remote.RemoteCommand;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
@@ -45,6 +46,9 @@ final class ReleaseTakeover {
 
     int drive(RemoteCommand remoteCommand) throws InterruptedException {
         boolean rollsBack = command.order() == Command.ROLL_BACK_NOW || command.order() == Command.ABORT;
+        if (!currentReleases.locked().get(0).group().isEmpty()) {
+            return driveGroup(remoteCommand, rollsBack);
+        }
         Optional<ReleaseSpec> request = currentReleases.request();
         String release = "release " + currentReleases.releases().get(0) + " of "
                 + command.app().qualifiedName();
@@ -86,7 +90,7 @@ final class ReleaseTakeover {
         out.println("taking over " + release + ", because no process is running it");
         BatchCheck batchCheck = new BatchCheck(command.check(), System.in, session.person());
         boolean stopsAdvancing = rollsBack || command.order() == Command.PAUSE;
-        LiveHost host = host(request.isPresent(), stopsAdvancing, batchCheck);
+        LiveHost host = host(releaseStarter(request.isPresent()), stopsAdvancing, batchCheck);
         ReleaseSpec spec = request.orElseGet(this::rollbackSpec).without(command.without());
         if (command.order() == Command.PAUSE) {
             return pause(host, spec);
@@ -98,8 +102,8 @@ final class ReleaseTakeover {
                         batchCheck.hasCheck());
     }
 
-    private LiveHost host(boolean hasRequest, boolean stopsAdvancing, BatchCheck batchCheck) {
-        return new LiveHost(session, releaseStarter(hasRequest), batchCheck, out) {
+    private LiveHost host(Releases starter, boolean stopsAdvancing, BatchCheck batchCheck) {
+        return new LiveHost(session, starter, batchCheck, out) {
             @Override
             public void log(ReleaseEvent event) {
                 // For a rollback or a pause, do not log the plan for rolling out the new version. That plan would
@@ -153,5 +157,37 @@ final class ReleaseTakeover {
             LiveSession.await(run.release().detach());
         }
         return ExitCodes.OK;
+    }
+
+    /** Only the Jenkinsfile has the complete request of a group, so a takeover can only roll it back. */
+    private int driveGroup(RemoteCommand remoteCommand, boolean rollsBack) throws InterruptedException {
+        String release = "the release group " + currentReleases.locked().get(0).group();
+        if (!rollsBack) {
+            return reject(
+                    remoteCommand,
+                    "no process is running " + release + ", which "
+                            + command.app().qualifiedName()
+                            + " is a member of. Run its Jenkinsfile again, or roll the group back");
+        }
+        ReleaseSpec like = rollbackSpec().without(command.without());
+        Optional<InterruptedGroup> group = LiveSession.await(InterruptedGroup.find(session.fleet(), like));
+        out.println("taking over " + release + ", because no process is running it");
+        if (group.isEmpty()) {
+            err.println("grey: no release record lists the other members, so only "
+                    + command.app().qualifiedName() + " is rolled back. Check the other apps with 'grey status'");
+        }
+        ReleaseEngine engine = session.newEngine();
+        Releases starter = (spec, hooks, ifBusy) -> group.map(each -> engine.rollBackGroup(each.release(), spec, hooks))
+                .orElseGet(() -> engine.rollBack(spec, hooks));
+        LiveHost host = host(starter, true, new BatchCheck(command.check(), System.in, session.person()));
+        return new ReleaseRunner(
+                        host,
+                        out,
+                        err,
+                        ResumeHint.resumeCommand(command.spec(), command.app().qualifiedName()))
+                .drive(
+                        new ReleaseRunner.Request(
+                                group.map(InterruptedGroup::spec).orElse(like), IfBusy.REFUSE, "rolled-back"),
+                        false);
     }
 }

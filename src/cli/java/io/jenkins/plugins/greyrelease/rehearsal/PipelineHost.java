@@ -71,6 +71,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.stream.Stream;
 
 /** Provides the simulated environment for one call to a plugin step in a rehearsal. */
 final class PipelineHost extends StepHost {
@@ -88,7 +89,7 @@ final class PipelineHost extends StepHost {
     private final Deque<ReleaseEvent> earlyEvents = new ArrayDeque<>();
     private final Set<AppKey> leftBehind = new HashSet<>();
     private final Set<String> toolAssumptions = new HashSet<>();
-    private Optional<ToolStep> tool = Optional.empty();
+    private final List<ToolStep> tools = new ArrayList<>();
     private Optional<SimulatedScripts> scripts = Optional.empty();
     private ReleaseSpec spec;
     private ReleaseJournal.Entry entry;
@@ -212,10 +213,8 @@ final class PipelineHost extends StepHost {
 
     @Override
     protected void beforeRequest(ReleaseRequest request) {
-        if (request instanceof ReleaseRequest.Canary canary) {
-            tool = ToolStep.of(context(), canary.args());
-        }
-        tool.filter(step -> step.tool() instanceof DeployScripts).ifPresent(step -> {
+        request.newVersions().forEach(each -> ToolStep.of(context(), each).ifPresent(tools::add));
+        tools.stream().filter(step -> step.tool() instanceof DeployScripts).forEach(step -> {
             scripts = Optional.of(new SimulatedScripts(step, context(), this::server));
             assumeForTool(SimulatedScripts.assumption(step));
         });
@@ -236,10 +235,17 @@ final class PipelineHost extends StepHost {
     }
 
     private HelmRevision render(HelmTarget target, HelmChart chart) {
-        ToolStep step = tool.orElseThrow();
+        ToolStep step = tools.stream()
+                .filter(each ->
+                        each.tool() instanceof HelmChart own && own.release().equals(chart.release()))
+                .findFirst()
+                .orElseThrow();
         Optional<String> image = spec == null
                 ? step.args().image()
-                : spec.change().images().stream().findFirst();
+                : spec.members().stream()
+                        .filter(each -> each.app().equals(step.args().app()))
+                        .flatMap(each -> each.change().images().stream())
+                        .findFirst();
         HelmRevision rendered =
                 context.setup().charts().render(step, chart, server(target.cluster()), image, this::assumeForTool);
         if (rendered.json().has("hooks") && toolAssumptions.add("hooks")) {
@@ -315,10 +321,12 @@ final class PipelineHost extends StepHost {
     }
 
     private void agreed(String cluster) {
-        context.invariants().agreed(cluster, spec);
-        if (!hasBlock()) {
-            // Without a block there is no check, so starting the release approves all batches.
-            context.invariants().permit(cluster, spec.app(), Integer.MAX_VALUE);
+        for (ReleaseSpec member : spec.members()) {
+            context.invariants().agreed(cluster, member);
+            if (!hasBlock()) {
+                // Without a block there is no check, so starting the release approves all batches.
+                context.invariants().permit(cluster, member.app(), Integer.MAX_VALUE);
+            }
         }
     }
 
@@ -331,7 +339,7 @@ final class PipelineHost extends StepHost {
         CheckRun check = check(environment, end);
         context.recorder().check(check);
         if (check.passed()) {
-            permit(environment.getOrDefault("GREY_APP", ""), check);
+            Stream.of(environment.getOrDefault("GREY_APP", "").split(" ")).forEach(app -> permit(app, check));
         }
     }
 

@@ -136,7 +136,9 @@ final class RandomTraffic implements RandomScenario {
                 false,
                 users ? shares(batches, List.of(0, 1, 10, 50), List.of(100, 50)) : List.of(),
                 !blueGreen && random.chance(10) ? 5 : 0,
-                blueGreen);
+                blueGreen,
+                "",
+                "");
     }
 
     private List<Integer> shares(int batches, List<Integer> first, List<Integer> last) {

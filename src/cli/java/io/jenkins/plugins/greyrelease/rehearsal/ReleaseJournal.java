@@ -66,7 +66,7 @@ final class ReleaseJournal {
             this.spec = spec;
             this.release = release;
             this.times = new ClusterTimes(spec);
-            spec.clusters().forEach(name -> watch(name).ifPresent(watch -> initialImages.put(name, watch.images())));
+            spec.clusters().forEach(name -> images(name).ifPresent(images -> initialImages.put(name, images)));
         }
 
         void event(ReleaseEvent event) {
@@ -74,7 +74,10 @@ final class ReleaseJournal {
             times.event(event, recorder.at());
             String where = event.cluster().orElse("");
             switch (event.kind()) {
-                case STARTED -> spec.clusters().forEach(name -> watch(name).ifPresent(AppWatch::onReleaseStarted));
+                case STARTED ->
+                    spec.clusters().forEach(name -> spec.members()
+                            .forEach(member -> recorder.watchOf(name, spec.namespace(), member.app())
+                                    .ifPresent(AppWatch::onReleaseStarted)));
                 case PAUSED -> {
                     pausedClusters.add(where);
                     pauseCount++;
@@ -84,11 +87,24 @@ final class ReleaseJournal {
                 case RESUMED, REACHABLE, PROMOTING, ROLLING_BACK -> pausedClusters.remove(where);
                 case BATCH_STARTED ->
                     times.names(event)
-                            .forEach(name -> onBatch.started(name, spec.namespace() + "/" + spec.app(), event.batch()));
+                            .forEach(name -> onBatch.started(
+                                    name,
+                                    spec.namespace() + "/"
+                                            + (spec.isGroup()
+                                                    ? event.message().arg(0).text()
+                                                    : spec.app()),
+                                    event.batch()));
                 default -> {
                     // Other events do not affect the journal.
                 }
             }
+        }
+
+        private Optional<String> images(String cluster) {
+            return spec.members().stream()
+                    .flatMap(member -> recorder.watchOf(cluster, spec.namespace(), member.app()).stream())
+                    .map(AppWatch::images)
+                    .reduce((first, next) -> first + ", " + next);
         }
 
         private Optional<AppWatch> watch(String cluster) {
@@ -125,7 +141,7 @@ final class ReleaseJournal {
          */
         private String finalImages(ReleaseResult.ClusterResult each, ReleaseResult result) {
             return each.ended() == ReleaseResult.Ended.NEW
-                    ? watch(each.cluster()).map(AppWatch::images).orElse(result.image())
+                    ? images(each.cluster()).orElse(result.image())
                     : result.image();
         }
 

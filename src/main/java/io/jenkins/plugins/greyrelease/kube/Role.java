@@ -24,7 +24,7 @@ public record Role(
     public static final Role RELEASE = new Role(
             "grey-release",
             "release.yaml",
-            List.of("canaryBatch", "rollback"),
+            List.of("canaryBatch", "releaseGroup", "rollback"),
             false,
             List.of(
                     RbacPermission.toChange(
@@ -146,7 +146,7 @@ public record Role(
     public static final Role TRAFFIC = new Role(
             "grey-traffic",
             "traffic.yaml",
-            List.of("blueGreen", "canaryBatch(traffic: …)"),
+            List.of("blueGreen", "canaryBatch(traffic: …)", "releaseGroup(traffic: …)"),
             false,
             List.of(
                     RbacPermission.to("create patch delete", Kind.SERVICE, "to create a Service for each version"),

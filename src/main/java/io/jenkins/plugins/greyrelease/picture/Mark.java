@@ -42,9 +42,11 @@ public record Mark(
 
     /** Returns the batch number if this mark is of kind {@link Kind#BATCH}. */
     public Optional<String> batch() {
-        return coded == null
-                ? StoredSentences.batchNumber(text)
-                : Optional.of(coded.arg(0).text());
+        if (coded == null) {
+            return StoredSentences.batchNumber(text);
+        }
+        Message start = coded.code().equals("group.member") ? coded.arg(1) : coded;
+        return Optional.of(start.arg(0).text());
     }
 
     /** The types of marks. */

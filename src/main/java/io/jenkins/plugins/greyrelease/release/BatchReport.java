@@ -1,6 +1,7 @@
 package io.jenkins.plugins.greyrelease.release;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The input of a check. It describes a batch whose pods are all serving.
@@ -12,11 +13,38 @@ import java.util.List;
  *     wave for {@code even} and {@code fill}
  * @param image the resolved image of the changed container
  * @param planHash the full hash of the plan
+ * @param stage present for a release group. Its batch is in one cluster, and {@code places} has one entry for each
+ *     member
  */
 public record BatchReport(
-        String release, int batch, int batches, List<ClusterEntry> places, String image, String planHash) {
+        String release,
+        int batch,
+        int batches,
+        List<ClusterEntry> places,
+        String image,
+        String planHash,
+        Optional<Stage> stage) {
     public BatchReport {
         places = List.copyOf(places);
+    }
+
+    /** Creates the report for a single app. */
+    public BatchReport(
+            String release, int batch, int batches, List<ClusterEntry> places, String image, String planHash) {
+        this(release, batch, batches, places, image, planHash, Optional.empty());
+    }
+
+    /**
+     * The stage of a release group.
+     *
+     * @param number counted from 1
+     * @param images the image of each entry of {@code places}
+     */
+    public record Stage(int number, int stages, List<String> images) {
+
+        public Stage {
+            images = List.copyOf(images);
+        }
     }
 
     /**

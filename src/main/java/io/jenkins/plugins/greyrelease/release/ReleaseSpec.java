@@ -65,7 +65,10 @@ public record ReleaseSpec(
 
     /** The namespaces in which the release makes changes: that of the app, followed by those of its routes. */
     public List<String> namespaces() {
-        return Stream.concat(Stream.of(namespace), RouteName.otherNamespaces(traffic.routes()).stream())
+        return Stream.concat(
+                        Stream.of(namespace),
+                        members().stream().flatMap(each -> RouteName.otherNamespaces(each.traffic.routes()).stream()))
+                .distinct()
                 .toList();
     }
 
@@ -86,6 +89,99 @@ public record ReleaseSpec(
                 without);
     }
 
+    /**
+     * Combines requests into a release group, which takes the place of an app. The members must have the same
+     * namespace, batches and failure policy, and list their clusters in the order of {@code clusters}.
+     */
+    public static ReleaseSpec group(String name, List<String> clusters, List<List<ReleaseSpec>> stages) {
+        return group(
+                new GroupLayout(
+                        name,
+                        stages.stream()
+                                .map(stage -> stage.stream()
+                                        .map(each -> each.workload.kind().app(each.app))
+                                        .toList())
+                                .toList()),
+                clusters,
+                stages.stream().flatMap(List::stream).toList());
+    }
+
+    /** Like {@link #group(String, List, List)}, for some or all members of a known layout. */
+    public static ReleaseSpec group(GroupLayout layout, List<String> clusters, List<ReleaseSpec> members) {
+        ReleaseSpec first = members.get(0);
+        return new ReleaseSpec(
+                layout.name(),
+                first.namespace,
+                new Change.Group(
+                        layout,
+                        members.stream()
+                                .map(each -> each.with(each.traffic, each.workload.in(layout)))
+                                .toList()),
+                clusters,
+                first.batches,
+                first.limits,
+                first.timing,
+                first.failures,
+                members.stream()
+                        .map(ReleaseSpec::traffic)
+                        .filter(each -> !each.marksLane().isEmpty())
+                        .findFirst()
+                        .orElse(TrafficPolicy.DEFAULT),
+                WorkloadPolicy.DEFAULT,
+                first.gitopsHandled,
+                members.stream()
+                        .flatMap(each -> each.without.stream())
+                        .distinct()
+                        .toList());
+    }
+
+    /** Returns the requests for the individual apps: the members of a group, or else this request. */
+    public List<ReleaseSpec> members() {
+        return change instanceof Change.Group group ? group.members() : List.of(this);
+    }
+
+    /** Returns a copy for another app of the namespace. */
+    public ReleaseSpec forApp(WorkloadKind kind, String name) {
+        return new ReleaseSpec(
+                name,
+                namespace,
+                change,
+                clusters,
+                batches,
+                limits,
+                timing,
+                failures,
+                TrafficPolicy.DEFAULT,
+                WorkloadPolicy.DEFAULT.with(kind),
+                gitopsHandled,
+                without);
+    }
+
+    public boolean isGroup() {
+        return change instanceof Change.Group;
+    }
+
+    /** Returns the group that this app is a member of. */
+    public Optional<GroupLayout> memberOf() {
+        return workload.groupOf(app);
+    }
+
+    public ReleaseSpec with(TrafficPolicy otherTraffic, WorkloadPolicy otherWorkload) {
+        return new ReleaseSpec(
+                app,
+                namespace,
+                change,
+                clusters,
+                batches,
+                limits,
+                timing,
+                failures,
+                otherTraffic,
+                otherWorkload,
+                gitopsHandled,
+                without);
+    }
+
     /** Returns a copy with the change that applies to one cluster. */
     public ReleaseSpec forCluster(String cluster) {
         return with(change.in(cluster));
@@ -102,13 +198,19 @@ public record ReleaseSpec(
 
     /** Whether this release restores an earlier version. */
     public boolean isRollback() {
-        return change instanceof Change.Earlier;
+        return members().get(0).change instanceof Change.Earlier;
     }
 
     /** Returns a copy that skips these clusters in addition to those already skipped. */
     public ReleaseSpec without(Collection<String> more) {
         return with(
-                change,
+                change instanceof Change.Group group
+                        ? new Change.Group(
+                                group.layout(),
+                                group.members().stream()
+                                        .map(each -> each.without(more))
+                                        .toList())
+                        : change,
                 clusters,
                 Stream.concat(without.stream(), more.stream()).distinct().toList());
     }
@@ -315,6 +417,40 @@ public record ReleaseSpec(
             /** Returns the chart with the values for one cluster. The tool must be Helm. */
             public HelmChart chartIn(String cluster) {
                 return ((HelmChart) tool).in(cluster, image.map(Image::image));
+            }
+        }
+
+        /**
+         * Releases several apps as one.
+         *
+         * @param members the requests, in the order of the layout
+         */
+        record Group(GroupLayout layout, List<ReleaseSpec> members) implements Change {
+
+            public Group {
+                members = List.copyOf(members);
+            }
+
+            @Override
+            public List<String> images() {
+                return members.stream()
+                        .flatMap(each -> each.change().images().stream())
+                        .distinct()
+                        .toList();
+            }
+
+            @Override
+            public Change withImages(UnaryOperator<String> other) {
+                return new Group(
+                        layout,
+                        members.stream()
+                                .map(each -> each.with(each.change().withImages(other)))
+                                .toList());
+            }
+
+            @Override
+            public Optional<Change> code() {
+                return Optional.empty();
             }
         }
 

@@ -22,6 +22,10 @@ import java.util.stream.Collectors;
  *     discarded
  * @param switches whether all requests switch to the new version at once. Until all checks have passed, the new version
  *     then gets no requests
+ * @param marksLane the value of {@link #LANE_HEADER} to set on requests for the new version. The header is removed from
+ *     all other requests. Empty unless the app is the entry of a lane
+ * @param followsLane the value of {@link #LANE_HEADER} that selects the new version. Empty unless the app follows a
+ *     lane
  */
 public record TrafficPolicy(
         boolean setsRoutes,
@@ -33,7 +37,13 @@ public record TrafficPolicy(
         boolean usersHashed,
         List<Integer> usersShare,
         int mirror,
-        boolean switches) {
+        boolean switches,
+        String marksLane,
+        String followsLane) {
+
+    /** The header that tells the routes of a release group to choose the new version. */
+    public static final String LANE_HEADER = "X-Grey-Lane";
+
     public static final TrafficPolicy DEFAULT = of(false, List.of(), List.of());
 
     /** 100 % in the unit of {@link #weights}. */
@@ -46,15 +56,53 @@ public record TrafficPolicy(
         usersShare = List.copyOf(usersShare);
     }
 
+    /** Returns the policy of an app that gets only the marked requests of a lane, until it is promoted. */
+    public static TrafficPolicy following(String lane, List<String> routes) {
+        List<String> match = List.of("header " + LANE_HEADER + ": " + lane);
+        return new TrafficPolicy(true, routes, List.of(0), match, "", false, false, List.of(), 0, false, "", lane);
+    }
+
+    /** Returns a copy for the entry of a lane. */
+    public TrafficPolicy marking(String lane, List<String> ownRoutes) {
+        return new TrafficPolicy(
+                true,
+                ownRoutes,
+                weights,
+                match,
+                usersBy,
+                hexadecimal,
+                usersHashed,
+                usersShare,
+                mirror,
+                switches,
+                lane,
+                "");
+    }
+
+    public boolean isInLane() {
+        return !marksLane.isEmpty() || !followsLane.isEmpty();
+    }
+
     /** Returns a policy for all routes, without routing by user. */
     public static TrafficPolicy of(boolean setsRoutes, List<Integer> weights, List<String> match) {
-        return new TrafficPolicy(setsRoutes, List.of(), weights, match, "", false, false, List.of(), 0, false);
+        return new TrafficPolicy(setsRoutes, List.of(), weights, match, "", false, false, List.of(), 0, false, "", "");
     }
 
     /** Returns a blue-green copy of this policy. */
     public TrafficPolicy switching() {
         return new TrafficPolicy(
-                true, routes, weights, match, usersBy, hexadecimal, usersHashed, usersShare, mirror, true);
+                true,
+                routes,
+                weights,
+                match,
+                usersBy,
+                hexadecimal,
+                usersHashed,
+                usersShare,
+                mirror,
+                true,
+                marksLane,
+                followsLane);
     }
 
     /** Returns a copy in which the routes of the app's own namespace are named without that namespace. */
@@ -63,7 +111,18 @@ public record TrafficPolicy(
                 .map(route -> RouteName.of(route).forAppIn(namespace).toString())
                 .toList();
         return new TrafficPolicy(
-                setsRoutes, names, weights, match, usersBy, hexadecimal, usersHashed, usersShare, mirror, switches);
+                setsRoutes,
+                names,
+                weights,
+                match,
+                usersBy,
+                hexadecimal,
+                usersHashed,
+                usersShare,
+                mirror,
+                switches,
+                marksLane,
+                followsLane);
     }
 
     /** Returns the format of the user IDs. */
@@ -87,7 +146,7 @@ public record TrafficPolicy(
      * running until the release ends.
      */
     public boolean isApart() {
-        return switches || !weights.isEmpty() || !usersShare.isEmpty();
+        return switches || !weights.isEmpty() || !usersShare.isEmpty() || isInLane();
     }
 
     /** Formats a share given in tenths of a percent, such as {@code 0.5 %}. */
@@ -100,6 +159,9 @@ public record TrafficPolicy(
      * {@code weights 5 %, 100 %; match header X-Canary: yes}.
      */
     public String describe() {
+        if (!followsLane.isEmpty()) {
+            return "only requests with the header " + LANE_HEADER + ": " + followsLane + " reach the new version";
+        }
         List<String> parts = new ArrayList<>();
         if (switches) {
             parts.add("all traffic switches to the new version after the check");
@@ -115,6 +177,9 @@ public record TrafficPolicy(
         }
         if (mirror > 0) {
             parts.add("mirror " + mirror + " %");
+        }
+        if (!marksLane.isEmpty()) {
+            parts.add("requests for the new version get the header " + LANE_HEADER + ": " + marksLane);
         }
         return String.join("; ", parts);
     }

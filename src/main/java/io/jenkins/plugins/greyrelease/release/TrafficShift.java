@@ -20,4 +20,9 @@ public record TrafficShift(String cluster, int batch, int share, boolean allowDe
     public boolean isAccidentalDecrease(int current, int ofBatch) {
         return !allowDecrease && share > 0 && share < Math.min(current, ofBatch);
     }
+
+    /** Returns a copy for a member of a release group, whose own batch can have another number. */
+    public TrafficShift in(int otherBatch) {
+        return new TrafficShift(cluster, otherBatch, share, allowDecrease);
+    }
 }

@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * Describes the current batch for a step that runs inside the block of a release step. The values come directly from
@@ -15,6 +16,8 @@ import java.util.Optional;
  * @param selectors a label selector for the new pods of each cluster
  * @param stableSelectors a label selector for the old pods of each cluster
  * @param hasServices whether each version has its own Service
+ * @param stage the stage of a release group, or 0. A stage has one cluster, and its apps, images and selectors are
+ *     listed by member
  */
 public record EnclosingBatch(
         String release,
@@ -27,7 +30,8 @@ public record EnclosingBatch(
         List<String> clusters,
         List<String> selectors,
         List<String> stableSelectors,
-        boolean hasServices) {
+        boolean hasServices,
+        int stage) {
 
     /**
      * Reads the variables that a release passed to its block. A running pipeline stores its current batch in the form
@@ -51,7 +55,34 @@ public record EnclosingBatch(
                 list(variables, "GREY_CLUSTER"),
                 list(variables, "GREY_SELECTOR"),
                 list(variables, "GREY_STABLE_SELECTOR"),
-                !list(variables, "GREY_PREVIEW").isEmpty()));
+                !list(variables, "GREY_PREVIEW").isEmpty(),
+                Integer.parseInt(variables.getOrDefault("GREY_STAGE", "0"))));
+    }
+
+    /** Returns the batch of each member of a group's stage, or an empty list for a single app. */
+    public List<EnclosingBatch> members() {
+        String[] apps = app.split(" ");
+        String[] images = image.split(" ");
+        return IntStream.range(0, stage == 0 ? 0 : apps.length)
+                .mapToObj(i -> new EnclosingBatch(
+                        release,
+                        namespace,
+                        apps[i],
+                        images[i],
+                        plan,
+                        batch,
+                        batches,
+                        clusters,
+                        List.of(selectors.get(i)),
+                        List.of(stableSelectors.get(i)),
+                        hasServices,
+                        stage))
+                .toList();
+    }
+
+    /** Keeps the notes that checks store for the members of a group apart. */
+    public String notePrefix() {
+        return stage == 0 ? "" : app + " ";
     }
 
     /**

@@ -204,6 +204,9 @@ class ExitCodesTest {
                 step("canaryBatch(" + TARGET + ", config: [from: '<cart.properties>', mountPath: '/etc/cart'],"
                         + " batches: ['rest']) {}"),
                 step("blueGreen(" + TARGET + ", image: '" + IMAGE + "') {}"),
+                step(
+                        "releaseGroup(name: 'checkout', namespace: '{namespace}', batches: ['rest'], stages: [[[app: '{app}', image: '"
+                                + IMAGE + "']]]) {}"),
                 step("rollback(" + TARGET + ")"),
                 step("hpaPolicy(" + TARGET + ", min: 3, max: 6, cpu: '60%')"),
                 step("pdbGuard(namespace: '{namespace}', app: '{app}')"),

@@ -45,6 +45,7 @@ class StepBindingTest {
             manualApproval message: 'Continue?'
             canaryBatch app: 'cart', image: 'r.example/shop/cart:2', batches: [1, 'rest']
             blueGreen app: 'cart', image: 'r.example/shop/cart:2'
+            releaseGroup name: 'checkout', stages: [[[app: 'cart', image: 'r.example/shop/cart:2']]], batches: [1, 'rest']
             trafficShift weight: 10
             rollback app: 'cart'
             hpaPolicy app: 'cart', min: 2, max: 20, cpu: '60%'

@@ -411,6 +411,10 @@ public final class Rig implements ReleaseHooks {
      * that takes part in the given batch.
      */
     private void permit(BatchReport batch) {
+        if (batch.stage().isPresent()) {
+            batch.places().forEach(each -> invariants.permit(each.cluster(), each.stable(), batch.batch() + 1));
+            return;
+        }
         List<String> together =
                 batch.places().stream().map(BatchReport.ClusterEntry::cluster).toList();
         String app = batch.places().get(0).stable();

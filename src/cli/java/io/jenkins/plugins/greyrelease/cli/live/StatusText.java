@@ -2,6 +2,7 @@ package io.jenkins.plugins.greyrelease.cli.live;
 
 import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
 import io.jenkins.plugins.greyrelease.plan.TextTables;
+import io.jenkins.plugins.greyrelease.release.GroupLayout;
 import io.jenkins.plugins.greyrelease.release.PodImages;
 import io.jenkins.plugins.greyrelease.release.overview.AppReading;
 import io.jenkins.plugins.greyrelease.release.overview.ClusterProgress;
@@ -14,6 +15,7 @@ import io.jenkins.plugins.greyrelease.release.overview.LeftOut;
 import io.jenkins.plugins.greyrelease.release.overview.ReleaseOverview;
 import io.jenkins.plugins.greyrelease.release.overview.ReleaseOwner;
 import io.jenkins.plugins.greyrelease.release.overview.Waiting;
+import io.jenkins.plugins.greyrelease.release.state.GroupDetails;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.runtime.CountText;
 import io.jenkins.plugins.greyrelease.runtime.Durations;
@@ -136,7 +138,13 @@ public final class StatusText {
     }
 
     private List<String> all(List<ClusterReading> clusters, List<String> failovers) {
-        ReleaseOverview.of(clusters, now).forEach(this::release);
+        Map<Object, List<ReleaseOverview>> releases = new LinkedHashMap<>();
+        ReleaseOverview.of(clusters, now).forEach(each -> releases.computeIfAbsent(
+                        each.group().<Object>map(group -> group).orElse(each), same -> new ArrayList<>())
+                .add(each));
+        releases.values().forEach(members -> members.get(0)
+                .group()
+                .ifPresentOrElse(group -> group(group, members), () -> release(members.get(0))));
         List<List<String>> idle = new ArrayList<>();
         for (ClusterReading cluster : clusters) {
             cluster.apps().stream()
@@ -168,6 +176,31 @@ public final class StatusText {
                 + (outage.reason().isEmpty()
                         ? ": no response" + since
                         : ": unreachable" + since + ": " + outage.reason());
+    }
+
+    /** Shows a release group as one release, with one line for each member. */
+    private void group(GroupDetails group, List<ReleaseOverview> members) {
+        ReleaseOverview first = members.get(0);
+        lines.add(first.key().namespace() + "/" + group.layout().name() + "  "
+                + group.layout().describe());
+        lines.add("  " + group.describe()
+                + (first.waiting().reason() == Waiting.Reason.DRIVER
+                        ? ". No process is running it. Run its Jenkinsfile again, or roll back any member"
+                        : ", owned by " + owner(first.owner())));
+        List<String> order =
+                group.layout().members().stream().map(GroupLayout::app).toList();
+        table(
+                members.stream()
+                        .sorted(Comparator.comparing(
+                                each -> order.indexOf(each.key().app())))
+                        .map(each -> List.of(
+                                each.key().app(),
+                                ShortImageNames.change(each.from(), each.to()),
+                                timed(each.waiting())))
+                        .toList(),
+                "  ");
+        members.forEach(each -> each.clusters().forEach(this::failing));
+        lines.add("");
     }
 
     private void release(ReleaseOverview release) {

@@ -21,11 +21,14 @@ import io.jenkins.plugins.greyrelease.step.RefusedException;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.approval.ManualApprovalArgs;
 import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
+import io.jenkins.plugins.greyrelease.step.release.CanaryBatchArgs;
+import io.jenkins.plugins.greyrelease.step.release.ReleaseGroupArgs;
 import io.jenkins.plugins.greyrelease.step.release.ReleaseRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Dry-runs a Jenkinsfile in virtual time before the real run, so that an error in a late stage is found before the
@@ -144,6 +147,18 @@ final class DryRun {
     private static Map<String, String> firstBatch(Map<String, Object> given) {
         Object cluster =
                 given.get("clusters") instanceof List<?> names && !names.isEmpty() ? names.get(0) : "not known yet";
+        if (given.containsKey("stages")) {
+            List<CanaryBatchArgs> first = ReleaseGroupArgs.from(given).stages().get(0);
+            return Map.of(
+                    "GREY_GROUP", String.valueOf(given.get("name")),
+                    "GREY_STAGE", "1",
+                    "GREY_APP", first.stream().map(CanaryBatchArgs::app).collect(Collectors.joining(" ")),
+                    "GREY_NAMESPACE", first.get(0).namespace(),
+                    "GREY_BATCH", "1",
+                    "GREY_CLUSTER", cluster.toString(),
+                    "GREY_IMAGE",
+                            first.stream().map(each -> each.image().orElse("")).collect(Collectors.joining(" ")));
+        }
         return Map.of(
                 "GREY_APP", AppName.of(String.valueOf(given.get("app"))).name(),
                 "GREY_NAMESPACE", String.valueOf(given.getOrDefault("namespace", "default")),

@@ -25,7 +25,8 @@ final class BuildReleases {
     RunReleases seenBy(StepContext context, String namespace, String app) {
         List<ReleaseRun> ofApp = runs.stream()
                 .filter(run -> run.spec().namespace().equals(namespace)
-                        && run.spec().app().equals(app))
+                        && run.spec().members().stream()
+                                .anyMatch(member -> member.app().equals(app)))
                 .toList();
         return new RunReleases(
                 context.isFailing() && (!ofApp.isEmpty() || context.mayRelease(namespace, app)),
@@ -33,7 +34,13 @@ final class BuildReleases {
                         .filter(run ->
                                 run.release() != null && !run.release().id().isEmpty())
                         .map(run -> new RunReleases.Started(
-                                run.release().id(),
+                                run.spec()
+                                        .members()
+                                        .get(0)
+                                        .memberOf()
+                                        .map(group ->
+                                                group.memberId(run.release().id(), app))
+                                        .orElse(run.release().id()),
                                 run.spec().clusters(),
                                 !run.release().result().isDone()))
                         .toList());

@@ -9,7 +9,9 @@ import io.jenkins.plugins.greyrelease.step.Parameter;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.release.CanaryBatchArgs;
 import io.jenkins.plugins.greyrelease.step.release.PatchArgument;
+import io.jenkins.plugins.greyrelease.step.release.ReleaseGroupArgs;
 import io.jenkins.plugins.greyrelease.step.release.ReleaseRequest;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,10 +49,17 @@ public final class UnknownFiles {
      * still run. In a real run, returns the arguments unchanged.
      */
     public static Map<String, Object> replaced(StepContext context, StepSpec step, Map<String, Object> given) {
-        if (!(ReleaseRequest.of(step, given) instanceof ReleaseRequest.Canary request)) {
-            return given;
+        ReleaseRequest request = ReleaseRequest.of(step, given);
+        if (request instanceof ReleaseRequest.Group) {
+            Iterator<CanaryBatchArgs> members = request.newVersions().iterator();
+            return ReleaseGroupArgs.withMembers(
+                    given, member -> replaced(context, CanaryBatchArgs.SPEC, member, members.next()));
         }
-        CanaryBatchArgs args = request.args();
+        return request instanceof ReleaseRequest.Canary canary ? replaced(context, step, given, canary.args()) : given;
+    }
+
+    private static Map<String, Object> replaced(
+            StepContext context, StepSpec step, Map<String, Object> given, CanaryBatchArgs args) {
         Map<String, Object> arguments = new LinkedHashMap<>(given);
         Map<String, WrittenFile> files = new TreeMap<>();
         args.manifest()

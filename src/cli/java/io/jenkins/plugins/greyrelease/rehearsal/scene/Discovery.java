@@ -189,8 +189,9 @@ public final class Discovery {
             registry = registry.with(new RecordingStep(spec, (context, given) -> {
                 if (ReleaseRequest.isNew(spec)) {
                     ReleaseRequest request = ReleaseRequest.of(spec, UnknownFiles.replaced(context, spec, given));
-                    releases.addAll(releases(context, ((ReleaseRequest.Canary) request).args()));
-                } else if (spec == StepCatalog.ROLLBACK) {
+                    request.newVersions().forEach(each -> releases.addAll(releases(context, each)));
+                } else if (spec == StepCatalog.ROLLBACK
+                        && !RollbackArgs.from(given).app().isEmpty()) {
                     RollbackArgs args = RollbackArgs.from(given);
                     releases.add(new ExpectedRelease(
                             args.namespace(),

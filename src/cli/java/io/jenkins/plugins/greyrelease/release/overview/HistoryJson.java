@@ -33,6 +33,7 @@ public final class HistoryJson {
 
     private static void release(ObjectNode node, PastRelease release) {
         node.put("release", release.release());
+        release.group().ifPresent(group -> node.set("group", group.json()));
         node.put("namespace", release.key().namespace())
                 .put("app", release.key().app());
         node.put("begun", release.started().toString()).put("by", release.by());

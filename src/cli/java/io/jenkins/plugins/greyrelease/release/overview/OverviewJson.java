@@ -39,6 +39,7 @@ public final class OverviewJson {
 
     private static void release(ObjectNode node, ReleaseOverview release, Instant now) {
         node.put("release", release.release());
+        release.group().ifPresent(group -> node.set("group", group.json()));
         node.put("namespace", release.key().namespace());
         node.put("app", release.key().app());
         node.put("kind", release.kind().title());

@@ -2,8 +2,8 @@ package io.jenkins.plugins.greyrelease.jenkins.config;
 
 import io.jenkins.plugins.greyrelease.step.AppName;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
-import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
 import io.jenkins.plugins.greyrelease.step.image.BuildImageArgs;
+import io.jenkins.plugins.greyrelease.step.release.ReleaseRequest;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -22,7 +22,7 @@ final class ArgumentDefaults {
         Map<String, Object> all = new LinkedHashMap<>();
         for (String name : step.names()) {
             Object value = defaults.get(name);
-            boolean batchesOfRollback = name.equals("batches") && !step.name().equals(StepCatalog.CANARY_BATCH.name());
+            boolean batchesOfRollback = name.equals("batches") && !ReleaseRequest.isNew(step);
             if (value != null && !batchesOfRollback) {
                 // The app of buildImage is part of a repository name.
                 boolean isImageName = name.equals("app") && step.equals(BuildImageArgs.SPEC);

@@ -6,6 +6,7 @@ import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.StepSpec.Type;
 import io.jenkins.plugins.greyrelease.step.failover.ClusterFailoverArgs;
 import io.jenkins.plugins.greyrelease.step.release.CanaryBatchArgs;
+import io.jenkins.plugins.greyrelease.step.release.ReleaseRequest;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -100,7 +101,9 @@ public final class FormField {
             return List.of();
         }
         // The first entry is saved as "not set". If the default depends on the app, no value can stand for it.
-        if (spec.equals(CanaryBatchArgs.SPEC) && Set.of("onFailure", "onAbort").contains(parameter.name())) {
+        if (ReleaseRequest.isNew(spec)
+                && !spec.equals(CanaryBatchArgs.BLUE_GREEN)
+                && Set.of("onFailure", "onAbort").contains(parameter.name())) {
             String unset =
                     language.say("page.default-reaction", "default (pause for a StatefulSet, otherwise rollback)");
             return Stream.concat(Stream.of(unset), parameter.choices().stream()).toList();

@@ -97,6 +97,7 @@ record FleetSnapshot(
                 release.startDetails(),
                 stages,
                 release.actions(),
-                release.end());
+                release.end(),
+                release.group());
     }
 }

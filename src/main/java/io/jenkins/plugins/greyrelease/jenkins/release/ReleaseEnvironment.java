@@ -42,6 +42,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** Gives a release in Jenkins access to the run's log, the step's body and the release's saved state. */
@@ -159,7 +160,7 @@ final class ReleaseEnvironment implements StepEnvironment {
                         && (!releases.isEmpty() || services.store().jobHasReleased(saved.run, namespace, app)),
                 releases.stream()
                         .filter(each -> each.release != null)
-                        .map(each -> new RunReleases.Started(each.release, each.clusters(), each.ended == null))
+                        .map(each -> new RunReleases.Started(each.releaseOf(app), each.clusters(), each.ended == null))
                         .toList());
     }
 
@@ -238,7 +239,9 @@ final class ReleaseEnvironment implements StepEnvironment {
                     .readFile(path)
                     .thenCompose(text -> keep(PLAN, text).thenApply(done -> text)));
         }
-        return readOnce(path, UnaryOperator.identity());
+        return saved.group().isPresent()
+                ? readByKey("file:" + path, () -> attendance.readFile(path), UnaryOperator.identity())
+                : readOnce(path, UnaryOperator.identity());
     }
 
     /** Like {@link #readFile}, but does not save the values of Secrets. */
@@ -247,15 +250,21 @@ final class ReleaseEnvironment implements StepEnvironment {
         if (path.equals(saved.givenArguments().get(MANIFEST))) {
             return readOnce(path, text -> storable(path, text));
         }
+        return readByKey(path, () -> attendance.readFile(path), text -> storable(path, text));
+    }
+
+    /** Reads one of the release's several files. */
+    private CompletableFuture<String> readByKey(
+            String key, Supplier<CompletableFuture<String>> read, UnaryOperator<String> storable) {
         synchronized (saved) {
-            if (JsonMaps.read(saved.manifests).get(path) instanceof String text) {
+            if (JsonMaps.read(saved.manifests).get(key) instanceof String text) {
                 return CompletableFuture.completedFuture(text);
             }
         }
-        return attendance.readFile(path).thenApply(text -> {
+        return read.get().thenApply(text -> {
             synchronized (saved) {
                 Map<String, Object> files = new TreeMap<>(JsonMaps.read(saved.manifests));
-                files.put(path, storable(path, text));
+                files.put(key, storable.apply(text));
                 saved.manifests = JsonMaps.write(files);
             }
             return text;
@@ -303,6 +312,13 @@ final class ReleaseEnvironment implements StepEnvironment {
      */
     @Override
     public CompletableFuture<ConfigFiles> readConfig(String path) {
+        if (saved.group().isPresent()) {
+            return readByKey(
+                            "config:" + path,
+                            () -> attendance.readConfig(path).thenApply(ConfigFiles::json),
+                            UnaryOperator.identity())
+                    .thenApply(ConfigFiles::ofJson);
+        }
         synchronized (saved) {
             if (saved.config != null) {
                 return CompletableFuture.completedFuture(ConfigFiles.ofJson(saved.config));

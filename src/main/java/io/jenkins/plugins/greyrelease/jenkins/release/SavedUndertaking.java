@@ -1,14 +1,17 @@
 package io.jenkins.plugins.greyrelease.jenkins.release;
 
 import io.jenkins.plugins.greyrelease.deploy.ToolParameters;
+import io.jenkins.plugins.greyrelease.release.GroupLayout;
 import io.jenkins.plugins.greyrelease.runtime.Message;
 import io.jenkins.plugins.greyrelease.runtime.Redaction;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
+import io.jenkins.plugins.greyrelease.step.release.ReleaseGroupArgs;
 import io.jenkins.plugins.greyrelease.step.release.RollbackArgs;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The persistent state of a {@link ManagedRelease}: the request, later decisions such as an abort, and the outcome. All
@@ -129,14 +132,35 @@ final class SavedUndertaking {
 
     private static String masked(String json) {
         Map<String, Object> given = JsonMaps.read(json);
+        Map<String, Object> masked = given.containsKey("stages")
+                ? ReleaseGroupArgs.withMembers(given, SavedUndertaking::masked)
+                : masked(given);
+        return masked.equals(given) ? json : JsonMaps.write(masked);
+    }
+
+    private static Map<String, Object> masked(Map<String, Object> given) {
         Map<String, Object> masked = new LinkedHashMap<>(given);
         masked.replaceAll((name, value) -> ToolParameters.isConfidential(name, value) ? Redaction.HIDDEN : value);
-        return masked.equals(given) ? json : JsonMaps.write(masked);
+        return masked;
     }
 
     /** Whether this is a release of the given app and not a rollback. */
     boolean releases(String otherNamespace, String otherApp) {
-        return !isRollback() && namespace.equals(otherNamespace) && app.equals(otherApp);
+        return !isRollback()
+                && namespace.equals(otherNamespace)
+                && group().map(group -> group.includes(otherApp)).orElse(app.equals(otherApp));
+    }
+
+    /** Returns the layout if the step is {@code releaseGroup}. */
+    Optional<GroupLayout> group() {
+        return ReleaseGroupArgs.SPEC.name().equals(step)
+                ? Optional.of(ReleaseGroupArgs.layoutOf(givenArguments()))
+                : Optional.empty();
+    }
+
+    /** Returns the release ID that an app's labels and record have. Call only after the release has started. */
+    String releaseOf(String otherApp) {
+        return group().map(group -> group.memberId(release, otherApp)).orElse(release);
     }
 
     boolean isRollback() {

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.jenkins.release;
 
+import io.jenkins.plugins.greyrelease.release.GroupLayout;
 import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,7 +92,12 @@ public record VersionsInService(List<AppInCluster> places, List<String> released
         if (ended.isRollback() || updated.equals(this)) {
             return updated;
         }
-        Stream<String> apps = Stream.concat(released.stream(), Stream.of(ended.namespace + "/" + ended.app));
+        Stream<String> apps = Stream.concat(
+                released.stream(),
+                ended.group()
+                        .map(group -> group.members().stream().map(GroupLayout::app))
+                        .orElseGet(() -> Stream.of(ended.app))
+                        .map(app -> ended.namespace + "/" + app));
         return new VersionsInService(updated.places, apps.distinct().toList());
     }
 

@@ -183,6 +183,8 @@ public sealed interface RolloutAction {
         BATCH,
         /** The cluster runs the new pod template, and the release's labels and temporary objects have been removed. */
         NEW,
+        /** The cluster runs the new pod template. The app stays locked until its release group ends. */
+        KEPT,
         /**
          * The rollback is done in this cluster. The app stays locked until the rollback is recorded in the labels of
          * every cluster.

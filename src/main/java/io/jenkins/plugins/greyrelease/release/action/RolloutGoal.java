@@ -39,6 +39,9 @@ public sealed interface RolloutGoal {
         }
     }
 
+    /** Keep the lock and the Lease while other members of the release group are being changed. */
+    record Idle() implements Still {}
+
     /** Lock the app in this cluster, because this cluster is next in the release. Do nothing else. */
     record Reserve() implements Still {}
 

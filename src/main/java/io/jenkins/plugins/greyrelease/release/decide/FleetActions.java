@@ -18,6 +18,8 @@ import java.util.TreeSet;
  * @param actions fleet-wide actions, which the caller starts unless they are already in progress
  */
 public record FleetActions(Map<String, RolloutGoal> goals, Set<String> reverts, List<Action> actions) {
+    public static final FleetActions NONE = new FleetActions(Map.of(), Set.of(), List.of());
+
     public FleetActions {
         goals = Collections.unmodifiableMap(new LinkedHashMap<>(goals));
         reverts = Collections.unmodifiableSet(new TreeSet<>(reverts));

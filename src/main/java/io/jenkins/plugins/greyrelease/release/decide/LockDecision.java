@@ -149,6 +149,10 @@ public final class LockDecision {
         // If a user removed the lock of an earlier release by hand, the labels that record the checks of that release
         // can still exist. Remove those labels, because they would make this release skip a check.
         ReleaseLabels.OF_CHECKS.forEach(edit::without);
+        edit.without(ReleaseLabels.GROUP);
+        settings.workload()
+                .groupOf(settings.app())
+                .ifPresent(group -> edit.label(ReleaseLabels.GROUP, group.groupId(settings.release(), settings.app())));
         return edit.label(ReleaseLabels.RELEASE, settings.release())
                 .label(ReleaseLabels.TRACK, "stable")
                 .label(ReleaseLabels.PHASE, phase.label())
@@ -170,10 +174,20 @@ public final class LockDecision {
         // Deployment is adopting the canary's pods, the cluster completes the update to the new version and then rolls
         // back.
         boolean rolledBack = view.rollsBack() || view.settings().revert();
-        if (view.goal() instanceof RolloutGoal.Promote && view.goal().keepsLock() && !rolledBack) {
-            return Optional.of(new Wait("the app to be locked in the next cluster", Duration.ZERO));
+        boolean isMember =
+                view.settings().workload().groupOf(view.settings().app()).isPresent();
+        boolean mayUnlock = view.goal() instanceof RolloutGoal.Promote || view.goal() instanceof RolloutGoal.Back;
+        boolean keepsLock = view.goal().keepsLock() || isMember && !mayUnlock;
+        if (keepsLock && !rolledBack && !(view.goal() instanceof RolloutGoal.Back)) {
+            return Optional.of(
+                    isMember
+                            ? new Reached(
+                                    End.KEPT,
+                                    view.settings().app()
+                                            + " is running the new version, and stays locked until its group ends")
+                            : new Wait("the app to be locked in the next cluster", Duration.ZERO));
         }
-        return view.goal().keepsLock() && rolledBack
+        return keepsLock && rolledBack
                 ? Optional.of(new Reached(
                         End.RETURNED,
                         view.settings().app() + " is running the old version again, and stays locked until the"

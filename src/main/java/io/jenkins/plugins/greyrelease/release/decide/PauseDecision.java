@@ -61,6 +61,9 @@ final class PauseDecision {
                     RolloutAction.End.PAUSED,
                     "the release of " + view.settings().app() + " is paused");
         }
+        if (view.goal() instanceof RolloutGoal.Idle) {
+            return new Wait(Message.of("status.other-members", "the other members of the group"), Duration.ZERO);
+        }
         return view.goal() instanceof RolloutGoal.Reserve
                 ? new Reached(
                         RolloutAction.End.RESERVED,

@@ -122,7 +122,9 @@ final class TrafficDecision {
     private Optional<RolloutAction> before(RolloutAction decided) {
         // If the stable Deployment cannot adopt the canary's pods, it creates its own pods. The generated Services
         // might not select those pods, so restore the original routes.
-        if (unlocks(decided) || view.step() == FinishStep.ROLL) {
+        // A member of a group can stay locked for hours, in which its owner might replace its pods.
+        boolean isKept = decided instanceof Reached kept && kept.end() == End.KEPT;
+        if (unlocks(decided) || isKept || view.step() == FinishStep.ROLL) {
             return restore();
         }
         Optional<RolloutAction> urgent =
@@ -366,7 +368,7 @@ final class TrafficDecision {
             return ingress.advance(division, split)
                     .map(write -> new IngressDecision(view).whenPrepared(ingress, write, false));
         }
-        return route.divided(division).map(wanted -> write(route, wanted, split, false));
+        return route.divided(division.marked(policy)).map(wanted -> write(route, wanted, split, false));
     }
 
     private String describe(TrafficRoute<?> route, int share) {
@@ -398,7 +400,8 @@ final class TrafficDecision {
         return services.lagging(pinned())
                 .or(() -> services.laggingStable(appRoutes.needingStableEndpoints(routes)))
                 .map(service -> GatewayWait.endpoints(view, service))
-                .or(() -> new GatewayWait(view, routes, switched).next(shares.removesPods() && policy.isApart()));
+                .or(() -> new GatewayWait(view, routes, switched)
+                        .next(shares.removesPods() && policy.isApart() || shares.marksAll()));
     }
 
     private static <T extends HasMetadata> RolloutAction write(

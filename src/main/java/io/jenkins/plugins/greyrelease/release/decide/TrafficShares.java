@@ -5,6 +5,7 @@ import io.jenkins.plugins.greyrelease.release.action.RolloutGoal;
 import io.jenkins.plugins.greyrelease.release.snapshot.RolloutView;
 import io.jenkins.plugins.greyrelease.release.traffic.Division;
 import java.util.List;
+import java.util.OptionalInt;
 
 /**
  * Computes the new version's share of requests, in tenths of a percent.
@@ -27,14 +28,27 @@ record TrafficShares(RolloutView view, RolloutView.RequestedPods after) {
         Division full = Division.of(share, view.settings().traffic(), batch());
         boolean needsStable = share < TrafficPolicy.ALL
                 || full.keepsUsersOnStable()
+                        && !marksAll()
                         && view.goal() instanceof RolloutGoal.Grow
                         && view.oldPods().available() > 0;
         return view.newPods().available() > 0
                         && needsStable
                         && !view.rollsBack()
-                        && !view.settings().revert()
+                        && (!view.settings().revert()
+                                || !view.settings().traffic().followsLane().isEmpty())
                 ? full
                 : Division.of(share);
+    }
+
+    /**
+     * Whether the entry of a lane must mark all requests. The other members lose their old pods next, so the requests
+     * that are still unmarked must finish first.
+     */
+    boolean marksAll() {
+        return !view.settings().traffic().marksLane().isEmpty()
+                && view.goal() instanceof RolloutGoal.Grow grow
+                && grow.passed()
+                && grow.check().share().equals(OptionalInt.of(TrafficPolicy.ALL));
     }
 
     /**

@@ -10,6 +10,7 @@ import io.jenkins.plugins.greyrelease.release.ReleaseResult;
 import io.jenkins.plugins.greyrelease.release.ReleaseResult.Outcome;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.state.CommandResponse;
+import io.jenkins.plugins.greyrelease.release.state.GroupDetails;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseRecord;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseStartDetails;
 import io.jenkins.plugins.greyrelease.release.version.RolledBackVersion;
@@ -115,6 +116,15 @@ final class EventPublisher {
                 record.note(release, event, RolledBackVersion.KEY, rolledBackVersion.apply(cluster)));
     }
 
+    /** Publishes the end of a release that this process has not started. */
+    void endBeforeStart(Outcome outcome, Message reason) {
+        publishMessage(
+                Kind.ENDED,
+                outcome == Outcome.OPEN
+                        ? Message.of("event.left-open", "left unfinished: {0}", reason)
+                        : Message.of("event.refused", "rejected: {0}", reason));
+    }
+
     /** Publishes an event in one cluster. Batch 0 means no batch. */
     void publishText(Kind kind, String cluster, int batch, String text) {
         emit(kind, cluster, batch, Message.plain(text));
@@ -170,6 +180,16 @@ final class EventPublisher {
         ReleaseEvent event = new ReleaseEvent(scheduler.now(), Kind.CLUSTER_STARTED, Optional.of(cluster), 0, text);
         dispatch(event);
         recordStart(cluster, event, startDetails);
+    }
+
+    /** Records that a group has locked a member. The record then leads from that member to all others. */
+    void memberLocked(String cluster, ReleaseSpec spec) {
+        spec.memberOf().filter(any -> records.containsKey(cluster)).ifPresent(layout -> {
+            GroupDetails group = new GroupDetails(layout.groupId(release, spec.app()), layout);
+            ReleaseEvent event = new ReleaseEvent(
+                    scheduler.now(), Kind.STARTED, Optional.of(cluster), 0, "locked by " + group.describe());
+            records.get(cluster).note(release, event, GroupDetails.KEY, Optional.of(group.json()));
+        });
     }
 
     /** Records details that replace those of {@link #clusterStarted}. */

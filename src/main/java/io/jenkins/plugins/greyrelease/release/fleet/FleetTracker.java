@@ -12,6 +12,7 @@ import io.jenkins.plugins.greyrelease.release.decide.FleetActions.Action;
 import io.jenkins.plugins.greyrelease.release.decide.FleetDecision;
 import io.jenkins.plugins.greyrelease.release.decide.FleetState;
 import io.jenkins.plugins.greyrelease.release.decide.FleetState.Intent;
+import io.jenkins.plugins.greyrelease.release.decide.MemberCluster;
 import io.jenkins.plugins.greyrelease.release.decide.RolloutProgress;
 import io.jenkins.plugins.greyrelease.release.decide.RolloutProgress.Stage;
 import io.jenkins.plugins.greyrelease.release.decide.WaveGroup;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
@@ -39,6 +41,8 @@ final class FleetTracker {
     private final Map<String, Message> problems = new ConcurrentSkipListMap<>();
     private final Set<String> pausedClusters = new TreeSet<>();
     private final Map<String, RolloutGoal.Grow> reachedGoals = new HashMap<>();
+    private final Map<String, RolloutAction.End> rests = new ConcurrentHashMap<>();
+    private final Map<String, Integer> startedBatches = new HashMap<>();
     private volatile FleetState state;
     private volatile Message pauseMessage = Message.NONE;
     private volatile Message reason = Message.NONE;
@@ -92,8 +96,36 @@ final class FleetTracker {
     }
 
     /** Forgets the cluster's completed batch. Called when the cluster gets a new target state. */
-    void leftGoal(String cluster) {
+    void leftGoal(String cluster, RolloutGoal next) {
         reachedGoals.remove(cluster);
+        if (next instanceof RolloutGoal.Grow grow) {
+            startedBatches.merge(cluster, grow.batch(), Math::max);
+        } else if (next instanceof RolloutGoal.Promote) {
+            startedBatches.merge(cluster, 1, Math::max);
+        }
+    }
+
+    /** Whether the cluster runs the new version, and is locked only until the release group ends. */
+    boolean isKept(String cluster) {
+        return rests.get(cluster) == RolloutAction.End.KEPT && state.intent() != Intent.BACK;
+    }
+
+    /** Describes one cluster for the decisions of a release group. */
+    MemberCluster asMember(ClusterRollout rollout) {
+        String cluster = rollout.context().name();
+        RolloutProgress progress = state.progressOf(cluster);
+        // The labels of a promotion or a rollback no longer show the batch.
+        boolean mayHaveStarted =
+                rollout.context().hasStarted() || rollout.context().isUnreachable();
+        int stored = Math.max(rollout.context().batch(), mayHaveStarted ? 1 : 0);
+        return new MemberCluster(
+                state,
+                cluster,
+                Math.max(stored, startedBatches.getOrDefault(cluster, 0)),
+                reachedGoal(cluster),
+                Optional.ofNullable(rests.get(cluster)),
+                rollout.holdsLease(),
+                problems.containsKey(cluster) || progress.unreachable());
     }
 
     /** Whether the run was aborted and will end as soon as the pause has been written to all clusters. */
@@ -270,7 +302,11 @@ final class FleetTracker {
             if (state.intent() == Intent.BACK) {
                 publisher.emit(Kind.PAUSED, cluster, 0, failed.message());
             } else {
-                reason = Message.inCluster(cluster, failed.message());
+                reason = Message.inCluster(
+                        cluster,
+                        spec.memberOf().isPresent()
+                                ? GroupReports.about(spec.app(), failed.message())
+                                : failed.message());
                 publisher.emit(Kind.CHECK_FAILED, cluster, batch(goal), failed.message());
                 transition(FleetDecision.failed(state, cluster, spec.failures().onFailure()));
             }
@@ -295,11 +331,22 @@ final class FleetTracker {
                 }
                 state = state.with(rollout.reverts() ? progress.at(Stage.REGROWN) : progress.reached(batch(goal)));
             }
-            case RESERVED -> state = state.with(progress.at(Stage.FORWARD));
+            case RESERVED -> {
+                state = state.with(progress.at(Stage.FORWARD));
+                publisher.memberLocked(cluster, spec);
+            }
             // Also mark the cluster as reachable. The reconciler that reported the outage has been replaced, so it can
             // no longer report the recovery.
             case CLAIMED -> state = state.with(progress.at(Stage.CLAIMED).withReachable(true));
-            case RETURNED -> state = rollout.reverts() ? state.with(progress.at(Stage.RETURNED)) : state;
+            case KEPT -> {
+                if (rests.put(cluster, reached.end()) != reached.end()) {
+                    publisher.emit(Kind.HANDOVER, cluster, 0, reached.message());
+                }
+            }
+            case RETURNED -> {
+                rests.put(cluster, reached.end());
+                state = rollout.reverts() ? state.with(progress.at(Stage.RETURNED)) : state;
+            }
             case NEW -> ended(rollout, rollout.reverts() ? Stage.OLD : Stage.NEW, reached.message());
             case OLD -> ended(rollout, rollout.reverts() ? Stage.NEW : Stage.OLD, reached.message());
         }

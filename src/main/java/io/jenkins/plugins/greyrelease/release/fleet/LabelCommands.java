@@ -8,6 +8,7 @@ import io.jenkins.plugins.greyrelease.release.state.CommandResponse;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiFunction;
 
 /**
  * Executes commands that another process sent by setting a label on a Deployment.
@@ -57,7 +58,15 @@ final class LabelCommands {
             parts.publisher().commandAnswered(cluster, label, CommandResponse.done(message));
             return !exclude(cluster, label);
         }
-        parts.publisher().commandAnswered(cluster, label, commands.executeLabel(label));
+        parts.publisher()
+                .commandAnswered(
+                        cluster,
+                        label,
+                        commands.executeLabel(
+                                label,
+                                parts.group()
+                                        .<BiFunction<Command, String, String>>map(group -> group::execute)
+                                        .orElse(commands::execute)));
         return true;
     }
 

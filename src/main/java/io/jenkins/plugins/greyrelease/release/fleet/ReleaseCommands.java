@@ -16,6 +16,7 @@ import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
 /**
  * Executes operator commands on a started release. Each command gets a one-sentence response, or is rejected with the
@@ -33,7 +34,9 @@ final class ReleaseCommands {
         this.tracker = tracker;
         this.checks = checks;
         this.spec = spec;
-        this.name = "release " + release + " of " + spec.app();
+        this.name = spec.memberOf()
+                .map(group -> "release " + group.groupId(release, spec.app()) + " of group " + group.name())
+                .orElse("release " + release + " of " + spec.app());
     }
 
     /** A command that cannot be executed in the current state. */
@@ -66,9 +69,10 @@ final class ReleaseCommands {
      * Executes a command that was sent through a label in a cluster.
      *
      * @param label value of {@code ReleaseLabels.ASKED}
+     * @param executor {@link #execute}, or the method that executes a command for a whole release group
      * @return what will happen, or why the command was rejected
      */
-    CommandResponse executeLabel(String label) {
+    CommandResponse executeLabel(String label, BiFunction<Command, String, String> executor) {
         Optional<CommandLabel> commandLabel = CommandLabel.read(label);
         if (commandLabel.isEmpty()) {
             return CommandResponse.unknown();
@@ -78,8 +82,8 @@ final class ReleaseCommands {
             return CommandResponse.done(name + " is continuing without the excluded clusters");
         }
         try {
-            return CommandResponse.done(
-                    execute(commandLabel.get().command(), commandLabel.get().by()));
+            return CommandResponse.done(executor.apply(
+                    commandLabel.get().command(), commandLabel.get().by()));
         } catch (Refused refusal) {
             return CommandResponse.refused(refusal.getMessage());
         }

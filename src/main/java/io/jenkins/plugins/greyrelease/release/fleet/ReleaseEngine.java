@@ -13,10 +13,12 @@ import io.jenkins.plugins.greyrelease.release.Releases;
 import io.jenkins.plugins.greyrelease.release.Releases.IfBusy;
 import io.jenkins.plugins.greyrelease.release.preflight.ConflictingRelease;
 import io.jenkins.plugins.greyrelease.release.preflight.ProcessContext;
+import io.jenkins.plugins.greyrelease.release.state.CommandLabel;
 import io.jenkins.plugins.greyrelease.release.state.PlanBinding;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseOrigin;
 import io.jenkins.plugins.greyrelease.release.workload.registry.WorkloadStrategies;
 import io.jenkins.plugins.greyrelease.runtime.Ids;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import io.jenkins.plugins.greyrelease.runtime.ProcessProof;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import java.util.ArrayList;
@@ -24,6 +26,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -93,13 +96,14 @@ public final class ReleaseEngine implements Releases {
     }
 
     /** A release that this process owns or is about to own. */
-    private record Running(ReleaseLifecycle lifecycle, ReleaseSpec spec, ReleaseOrigin origin) {
+    private record Running(Release lifecycle, ReleaseSpec spec, ReleaseOrigin origin) {
 
         /** Whether the requested release and this release are for the same app and have a cluster in common. */
         boolean conflictsWith(ReleaseSpec requested) {
-            return spec.app().equals(requested.app())
-                    && spec.namespace().equals(requested.namespace())
-                    && !Collections.disjoint(spec.clusters(), requested.clusters());
+            return spec.namespace().equals(requested.namespace())
+                    && spec.members().stream().anyMatch(own -> requested.members().stream()
+                            .anyMatch(other -> own.app().equals(other.app())
+                                    && !Collections.disjoint(own.clusters(), other.clusters())));
         }
 
         /** Whether the requested release has the same version, clusters, plan and policy. */
@@ -108,7 +112,8 @@ public final class ReleaseEngine implements Releases {
         }
 
         String describe() {
-            return (lifecycle.id().isEmpty() ? "a release" : "release " + lifecycle.id()) + " of " + spec.app()
+            return (lifecycle.id().isEmpty() ? "a release" : "release " + lifecycle.id()) + " of "
+                    + (spec.isGroup() ? "group " : "") + spec.app()
                     + " in namespace " + spec.namespace() + " is in progress in " + String.join(", ", spec.clusters())
                     + ", " + origin.describe();
         }
@@ -116,7 +121,16 @@ public final class ReleaseEngine implements Releases {
 
     @Override
     public Release start(ReleaseSpec spec, ReleaseHooks hooks, IfBusy ifBusy) {
+        if (spec.isGroup()) {
+            return startGroup(spec, hooks, GroupRelease::start);
+        }
         ReleaseLifecycle lifecycle = new ReleaseLifecycle(process.with(hooks.deployer()), spec, hooks);
+        if (spec.memberOf().isPresent()) {
+            lifecycle.refuse(spec.app() + " is a member of the release group "
+                    + spec.memberOf().get().name()
+                    + ", and cannot continue on its own. Run the group again, or roll it back");
+            return lifecycle;
+        }
         List<Running> conflicts = register(lifecycle, spec, hooks, ifBusy);
         Optional<Running> same =
                 conflicts.stream().filter(each -> each.isSameAs(spec)).findFirst();
@@ -125,8 +139,10 @@ public final class ReleaseEngine implements Releases {
         } else if (same.isPresent()) {
             lifecycle.refuse(
                     same.get().describe() + ", with the same version and plan. Wait for it to finish, or roll it back");
+        } else if (includesGroup(conflicts)) {
+            lifecycle.refuse(describeConflicts(conflicts) + ". Wait for it to finish, or roll it back");
         } else if (ifBusy == IfBusy.SUPERSEDE) {
-            conflicts.forEach(each -> each.lifecycle().supersede());
+            conflicts.forEach(each -> ((ReleaseLifecycle) each.lifecycle()).supersede());
             CompletableFuture.allOf(conflicts.stream()
                             .map(each -> each.lifecycle().result())
                             .toArray(CompletableFuture<?>[]::new))
@@ -136,6 +152,28 @@ public final class ReleaseEngine implements Releases {
                     + ConflictingRelease.SUPERSEDE);
         }
         return lifecycle;
+    }
+
+    /** A release of one app never supersedes a group, because it would undo the other members too. */
+    private static boolean includesGroup(List<Running> conflicts) {
+        return conflicts.stream().anyMatch(each -> each.spec().isGroup());
+    }
+
+    private Release startGroup(ReleaseSpec spec, ReleaseHooks hooks, Consumer<GroupRelease> start) {
+        GroupRelease group = new GroupRelease(process.with(hooks.deployer()), spec, hooks);
+        List<Running> conflicts = register(group, spec, hooks, IfBusy.REFUSE);
+        if (conflicts.isEmpty()) {
+            start.accept(group);
+        } else {
+            group.refuse(describeConflicts(conflicts) + ". Wait for it to finish, or roll it back");
+        }
+        return group;
+    }
+
+    /** Like {@link #rollBack}, for the release group with this ID. */
+    public Release rollBackGroup(String release, ReleaseSpec like, ReleaseHooks hooks) {
+        Message reason = CommandLabel.rollbackReason(Release.Command.ROLL_BACK_NOW, hooks.by());
+        return startGroup(like, hooks, group -> group.rollBack(release, reason));
     }
 
     /**
@@ -172,7 +210,7 @@ public final class ReleaseEngine implements Releases {
      *
      * @return the conflicting releases, which are releases of the same app that share a cluster with the new release
      */
-    private List<Running> register(ReleaseLifecycle lifecycle, ReleaseSpec spec, ReleaseHooks hooks, IfBusy ifBusy) {
+    private List<Running> register(Release lifecycle, ReleaseSpec spec, ReleaseHooks hooks, IfBusy ifBusy) {
         Running entry = new Running(
                 lifecycle,
                 spec,
@@ -181,7 +219,7 @@ public final class ReleaseEngine implements Releases {
             List<Running> conflicts =
                     running.stream().filter(each -> each.conflictsWith(spec)).toList();
             boolean same = conflicts.stream().anyMatch(each -> each.isSameAs(spec));
-            if (conflicts.isEmpty() || ifBusy == IfBusy.SUPERSEDE && !same) {
+            if (conflicts.isEmpty() || ifBusy == IfBusy.SUPERSEDE && !same && !includesGroup(conflicts)) {
                 running.add(entry);
                 lifecycle.result().thenRun(() -> forget(entry));
             }

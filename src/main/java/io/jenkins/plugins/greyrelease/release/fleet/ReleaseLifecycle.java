@@ -36,6 +36,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
@@ -81,7 +82,7 @@ final class ReleaseLifecycle implements Release {
         this.publisher = new EventPublisher(process.scheduler(), hooks, log, spec.isRollback());
         this.pendingCommands = new PendingCommands(spec.app());
         this.serial = new SerialExecutor(process.scheduler(), this::onUnexpectedError);
-        this.parts = new RunningRelease.Parts(process, serial, publisher, hooks, new Reopening());
+        this.parts = new RunningRelease.Parts(process, serial, publisher, hooks, new Reopening(), Optional.empty());
         this.opener = new ReleaseOpener(spec, parts, serial, pendingCommands, new OpenListener());
     }
 
@@ -399,11 +400,7 @@ final class ReleaseLifecycle implements Release {
             result.complete(running.result(outcome, reason));
             return;
         }
-        publisher.publishMessage(
-                Kind.ENDED,
-                outcome == Outcome.OPEN
-                        ? Message.of("event.left-open", "left unfinished: {0}", reason)
-                        : Message.of("event.refused", "rejected: {0}", reason));
+        publisher.endBeforeStart(outcome, reason);
         result.complete(opener.withAbandoned(new ReleaseResult(
                 id,
                 outcome,

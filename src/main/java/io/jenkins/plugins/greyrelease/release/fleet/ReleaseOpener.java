@@ -13,6 +13,7 @@ import io.jenkins.plugins.greyrelease.release.ReleaseResult.Outcome;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.cluster.ClusterReachability;
 import io.jenkins.plugins.greyrelease.release.cluster.LeaseCleanup;
+import io.jenkins.plugins.greyrelease.release.preflight.GroupMember;
 import io.jenkins.plugins.greyrelease.release.preflight.ProcessContext;
 import io.jenkins.plugins.greyrelease.release.preflight.ReleaseStart;
 import io.jenkins.plugins.greyrelease.release.remote.SupersededRelease;
@@ -83,6 +84,11 @@ final class ReleaseOpener {
         /** Whether the release is known to have started, in this process or in an earlier one. */
         boolean hasStarted();
 
+        /** Returns what the release's group knows about it; empty if the release has no group. */
+        default Optional<GroupMember> inGroup() {
+            return Optional.empty();
+        }
+
         /** Called when the release can start or resume. */
         void startRelease(ReleaseStart.Result.Open open, IfBusyChoice choice);
 
@@ -152,10 +158,10 @@ final class ReleaseOpener {
     void open(IfBusyChoice choice) {
         CompletableFuture<ReleaseStart.Result> opening = isRollback(choice)
                 ? new SupersededRelease(process, spec, choice == IfBusyChoice.TAKE_BACK_THERE)
-                        .find()
+                        .find(callback.inGroup().flatMap(GroupMember::resumed))
                         .thenApply(found -> found.orElseGet(() -> new ReleaseStart.Result.Gone()))
                         .thenCompose(found -> TakeoverAccess.checked(found, hooks))
-                : new ReleaseStart(process, spec.without(without), process.ids().next(5), callback.hasStarted()).open();
+                : start().open();
         opening.whenComplete((result, failure) -> serial.execute(() -> {
             if (closed) {
                 return;
@@ -166,6 +172,14 @@ final class ReleaseOpener {
                 opened(result, choice);
             }
         }));
+    }
+
+    private ReleaseStart start() {
+        ReleaseSpec remaining = spec.without(without);
+        return callback.inGroup()
+                .map(member -> new ReleaseStart(process, remaining, member, callback.hasStarted()))
+                .orElseGet(
+                        () -> new ReleaseStart(process, remaining, process.ids().next(5), callback.hasStarted()));
     }
 
     private static boolean isRollback(IfBusyChoice choice) {

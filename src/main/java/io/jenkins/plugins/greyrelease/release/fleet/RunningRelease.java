@@ -63,7 +63,8 @@ final class RunningRelease {
             Executor serial,
             EventPublisher publisher,
             ReleaseHooks hooks,
-            ReleaseReopening owner) {}
+            ReleaseReopening owner,
+            Optional<GroupControl> group) {}
 
     RunningRelease(ReleaseStart.Result.Open open, Parts parts, Consumer<ReleaseResult> onEnd) {
         this.spec = open.state().spec();
@@ -112,6 +113,11 @@ final class RunningRelease {
         unreachableClusters.start(parts.publisher());
         records.reportExcludedClusters();
         step();
+    }
+
+    /** Returns the parts that a release group controls. */
+    GroupMemberRelease asMember() {
+        return new GroupMemberRelease(this, release, tracker, rollouts, commands, shifts, parts.publisher());
     }
 
     /** One line per cluster. Thread-safe. */
@@ -239,6 +245,7 @@ final class RunningRelease {
             if (!closed && hasChangedNothing()) {
                 refuse(description);
             } else {
+                parts.group().ifPresent(group -> group.onConflict(description));
                 settled(rollouts.get(cluster).goal(), new RolloutAction.Stop(RolloutAction.Stop.LOCKED, description));
             }
         }
@@ -253,6 +260,10 @@ final class RunningRelease {
                         && hasChangedNothing()) {
                     refuse("cluster " + cluster + ": " + stop.explanation());
                 } else {
+                    if (outcome instanceof RolloutAction.Stop stop && goal instanceof RolloutGoal.Reserve) {
+                        parts.group()
+                                .ifPresent(group -> group.onConflict("cluster " + cluster + ": " + stop.explanation()));
+                    }
                     tracker.settled(cluster, goal, outcome);
                 }
             });
@@ -347,7 +358,9 @@ final class RunningRelease {
     }
 
     private boolean hasChangedNothing() {
-        return !open.attached() && rollouts.values().stream().noneMatch(ClusterRollout::hasWritten);
+        return !open.attached()
+                && parts.group().isEmpty()
+                && rollouts.values().stream().noneMatch(ClusterRollout::hasWritten);
     }
 
     private void refuse(String message) {
@@ -377,10 +390,16 @@ final class RunningRelease {
     }
 
     private void step() {
+        if (!closed) {
+            parts.group().ifPresentOrElse(GroupControl::changed, () -> apply(decide()));
+        }
+    }
+
+    /** Sets the goals of the clusters and starts the actions. */
+    void apply(FleetActions decision) {
         if (closed) {
             return;
         }
-        FleetActions decision = decide();
         decision.goals().forEach((cluster, goal) -> assignGoal(cluster, goal, decision));
         for (Action action : decision.actions()) {
             if (action instanceof Action.Check check) {
@@ -398,11 +417,16 @@ final class RunningRelease {
      */
     private FleetActions decide() {
         FleetActions decision = FleetDecision.next(tracker.state());
+        return startSoaks(decision) ? FleetDecision.next(tracker.state()) : decision;
+    }
+
+    /** Returns whether a timer was started, which changes the state. */
+    boolean startSoaks(FleetActions decision) {
         boolean started = false;
         for (Action action : decision.actions()) {
             started |= action instanceof Action.Soak soak && soaks.start(soak);
         }
-        return started ? FleetDecision.next(tracker.state()) : decision;
+        return started;
     }
 
     /**
@@ -438,7 +462,7 @@ final class RunningRelease {
         turns.publishStart(rollout, goal, tracker.state(), reverts);
         tracker.state(tracker.state().with(tracker.state().progressOf(cluster).toward(goal, reverts)));
         if (!goal.equals(rollout.goal())) {
-            tracker.leftGoal(cluster);
+            tracker.leftGoal(cluster, goal);
         }
         rollout.setGoal(goal, reverts);
     }
@@ -475,7 +499,7 @@ final class RunningRelease {
         }
     }
 
-    private void end(Outcome outcome) {
+    void end(Outcome outcome) {
         if (closed) {
             return;
         }

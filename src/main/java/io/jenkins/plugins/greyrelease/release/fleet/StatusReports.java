@@ -158,8 +158,10 @@ final class StatusReports {
     }
 
     private static boolean hasStarted(FleetState state, String cluster) {
-        Stage stage = state.progressOf(cluster).stage();
-        return stage == Stage.FORWARD || stage == Stage.RESERVED;
+        RolloutProgress progress = state.progressOf(cluster);
+        // A group locks all its clusters in advance.
+        boolean isOnlyLocked = state.spec().memberOf().isPresent() && progress.entered() == 0;
+        return !isOnlyLocked && (progress.stage() == Stage.FORWARD || progress.stage() == Stage.RESERVED);
     }
 
     private static Message wave(FleetState state, Wave wave) {
@@ -185,7 +187,11 @@ final class StatusReports {
     private static ClusterStatus cluster(FleetTracker tracker, FleetState state, ClusterRollout rollout, int batches) {
         String name = rollout.context().name();
         RolloutProgress progress = state.progressOf(name);
-        ClusterPhase part = part(progress, rollout.context().alreadyReleased());
+        ClusterPhase part = tracker.isKept(name)
+                ? ClusterPhase.NEW
+                : isWaiting(rollout)
+                        ? ClusterPhase.NOT_BEGUN
+                        : part(progress, rollout.context().alreadyReleased());
         PodCounts pods = pods(progress, part, rollout.pods().or(rollout.context()::pods));
         // Include the batch that the cluster's labels record, because an earlier process may have started that batch.
         int startedBatch = Math.max(progress.reached(), rollout.context().batch());
@@ -225,6 +231,13 @@ final class StatusReports {
             wave.targets().forEach(target -> batches.merge(target.cluster(), wave.batches(), Math::max));
         }
         return batches;
+    }
+
+    /** Whether a member of a release group is only locked. */
+    private static boolean isWaiting(ClusterRollout rollout) {
+        return rollout.goal() instanceof RolloutGoal.Idle
+                && !rollout.reverts()
+                && rollout.pods().filter(pods -> pods.newPods() > 0).isEmpty();
     }
 
     private static ClusterPhase part(RolloutProgress progress, boolean already) {

@@ -4,6 +4,7 @@ import io.jenkins.plugins.greyrelease.release.Release.ApprovalNote;
 import io.jenkins.plugins.greyrelease.release.ReleaseEvent.Kind;
 import io.jenkins.plugins.greyrelease.release.overview.ClusterProgress.Stage;
 import io.jenkins.plugins.greyrelease.release.state.AppRecord;
+import io.jenkins.plugins.greyrelease.release.state.GroupDetails;
 import io.jenkins.plugins.greyrelease.release.state.RecordedEvent;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseOrigin;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseStartDetails;
@@ -38,7 +39,8 @@ public record PastRelease(
         Optional<ReleaseStartDetails> startDetails,
         Map<String, Stage> clusters,
         List<UserAction> actions,
-        Optional<End> end) {
+        Optional<End> end,
+        Optional<GroupDetails> group) {
 
     public PastRelease {
         clusters = Map.copyOf(clusters);
@@ -142,7 +144,8 @@ public record PastRelease(
                 events.stream()
                         .filter(each -> each.is(Kind.ENDED))
                         .reduce((before, last) -> last)
-                        .flatMap(PastRelease::end));
+                        .flatMap(PastRelease::end),
+                GroupDetails.in(events));
     }
 
     /**

@@ -70,13 +70,12 @@ public record ReleaseHistory(List<PastRelease> releases, List<AppAction> actions
                         AppActionLog.in(record).forEach(action -> actions.add(new AppAction(key, cluster, action)));
                     }));
             actions.sort(Comparator.comparing(each -> each.action().at()));
+            List<PastRelease> releases = apps.entrySet().stream()
+                    .flatMap(app -> PastRelease.of(app.getKey(), app.getValue()).stream())
+                    .sorted(Comparator.comparing(PastRelease::started))
+                    .toList();
             return new ReleaseHistory(
-                    apps.entrySet().stream()
-                            .flatMap(app -> PastRelease.of(app.getKey(), app.getValue()).stream())
-                            .sorted(Comparator.comparing(PastRelease::started))
-                            .toList(),
-                    actions,
-                    responses.errors());
+                    only.isPresent() ? releases : PastGroups.combined(releases), actions, responses.errors());
         });
     }
 

@@ -11,6 +11,7 @@ import io.jenkins.plugins.greyrelease.release.overview.ClusterReading.Outage;
 import io.jenkins.plugins.greyrelease.release.overview.Waiting.Reason;
 import io.jenkins.plugins.greyrelease.release.state.AppRecord;
 import io.jenkins.plugins.greyrelease.release.state.FinishStep;
+import io.jenkins.plugins.greyrelease.release.state.GroupDetails;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseOrigin;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseStartDetails;
@@ -48,7 +49,8 @@ public record ReleaseOverview(
         ReleaseOwner owner,
         Waiting waiting,
         List<ClusterProgress> clusters,
-        List<String> workloads) {
+        List<String> workloads,
+        Optional<GroupDetails> group) {
     public ReleaseOverview {
         from = List.copyOf(from);
         to = List.copyOf(to);
@@ -116,7 +118,10 @@ public record ReleaseOverview(
                 waiting(owner, progress, now),
                 progress,
                 ReleaseStartDetails.workloadsIn(
-                        places.stream().map(place -> place.app().events())));
+                        places.stream().map(place -> place.app().events())),
+                GroupDetails.in(places.stream()
+                        .flatMap(place -> place.app().events().stream())
+                        .toList()));
     }
 
     /**

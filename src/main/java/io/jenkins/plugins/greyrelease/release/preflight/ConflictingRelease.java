@@ -85,6 +85,11 @@ public final class ConflictingRelease {
         if (!Workloads.label(stable, ReleaseLabels.LEADER).isEmpty()) {
             return CompletableFuture.completedFuture(Message.inCluster(cluster.name(), ledBy(stable)));
         }
+        if (!Workloads.label(stable, ReleaseLabels.GROUP).isEmpty()) {
+            return CompletableFuture.completedFuture(Message.inCluster(
+                    cluster.name(),
+                    inGroup(requested.namespace(), requested.app(), Workloads.label(stable, ReleaseLabels.GROUP))));
+        }
         String release = Workloads.label(stable, ReleaseLabels.RELEASE);
         CompletableFuture<String> origin = ReleaseOrigin.find(cluster, requested.namespace(), requested.app(), release)
                 .thenApply(found -> found.map(each -> ", " + each.describe()).orElse(""))
@@ -133,5 +138,13 @@ public final class ConflictingRelease {
                         + ", or " + SUPERSEDE
                 : (ownerless ? "Run that release again to resume it, " : "Wait for that release to finish, ")
                         + rollbackAdvice + ", or " + SUPERSEDE;
+    }
+
+    /** Explains that a member of a release group cannot be released, resumed or superseded on its own. */
+    public static String inGroup(String namespace, String app, String release) {
+        return app + " is a member of the release group " + release
+                + ", which is in progress. Wait for the group to finish,"
+                + " run it again with the same members and parameters, or roll it back (with 'grey rollback --app "
+                + namespace + "/" + app + "', or from the page of its Jenkins run)";
     }
 }

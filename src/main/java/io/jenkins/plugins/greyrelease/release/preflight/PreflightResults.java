@@ -36,6 +36,7 @@ import java.util.stream.Stream;
  */
 public final class PreflightResults {
     private final ReleaseSpec spec;
+    private final Optional<String> resumed;
     private final List<PreflightResult> all;
     private final List<InProgress> inProgress;
     private final List<InProgress> missed;
@@ -61,8 +62,10 @@ public final class PreflightResults {
             List<PreflightResult> all,
             List<String> absent,
             List<ExcludedCluster> notes,
-            Instant now) {
+            Instant now,
+            Optional<GroupMember> inGroup) {
         this.spec = spec;
+        this.resumed = inGroup.flatMap(GroupMember::resumed);
         this.all = List.copyOf(all);
         List<ExcludedCluster> noted = Stream.concat(
                         spec.without().stream().map(cluster -> ExcludedCluster.asked(cluster, now)), notes.stream())
@@ -76,7 +79,7 @@ public final class PreflightResults {
         this.inProgress = busy.stream().filter(each -> !missed.contains(each)).toList();
         inProgress.stream().map(PreflightResults::plan).distinct().forEach(plan -> PlanBinding.matching(plan, spec)
                 .ifPresent(request -> requestsByPlan.put(plan, request)));
-        this.rollbackReason = findRollbackReason();
+        this.rollbackReason = findRollbackReason().or(() -> inGroup.flatMap(GroupMember::rollbackReason));
         this.excluded = excludedClusters(noted, absent, now);
         Set<String> out = excluded.stream().map(ExcludedCluster::cluster).collect(Collectors.toSet());
         this.participating =
@@ -90,7 +93,7 @@ public final class PreflightResults {
 
     /** Returns the ID of the release in progress, if any. */
     Optional<String> release() {
-        return inProgress.stream().map(PreflightResults::release).findFirst();
+        return inProgress.stream().map(PreflightResults::release).findFirst().or(() -> resumed);
     }
 
     /** Returns the input for computing the plan, without the excluded clusters. */
@@ -201,8 +204,8 @@ public final class PreflightResults {
             return Optional.of(
                     new Result.Busy(ids.first(), others.stream().map(other).toList()));
         }
-        if (!ids.isEmpty()) {
-            return resumeObstacle(ids.first());
+        if (release().isPresent()) {
+            return resumeObstacle(release().get());
         }
         return hasStarted && waitsForUnreachable() ? Optional.of(unanswered(true)) : startObstacle(fleet);
     }

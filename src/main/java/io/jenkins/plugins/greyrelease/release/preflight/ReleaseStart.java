@@ -51,16 +51,28 @@ public final class ReleaseStart {
     private final ImageSources imageSources;
     private final boolean hasStarted;
     private final String noOpReason;
+    private final Optional<GroupMember> inGroup;
 
     /**
      * @param hasStarted whether the release is known to have started, regardless of what the reachable clusters show
      */
     public ReleaseStart(ProcessContext process, ReleaseSpec spec, String newId, boolean hasStarted) {
-        this(process, spec, newId, hasStarted, "");
+        this(process, spec, newId, hasStarted, "", Optional.empty());
+    }
+
+    /** Prepares one member of a release group. */
+    public ReleaseStart(ProcessContext process, ReleaseSpec spec, GroupMember member, boolean hasStarted) {
+        this(process, spec, member.release(), hasStarted, "", Optional.of(member));
     }
 
     private ReleaseStart(
-            ProcessContext process, ReleaseSpec spec, String newId, boolean hasStarted, String noOpReason) {
+            ProcessContext process,
+            ReleaseSpec spec,
+            String newId,
+            boolean hasStarted,
+            String noOpReason,
+            Optional<GroupMember> inGroup) {
+        this.inGroup = inGroup;
         this.hasStarted = hasStarted;
         this.noOpReason = noOpReason;
         this.process = process;
@@ -181,7 +193,7 @@ public final class ReleaseStart {
             return CompletableFuture.completedFuture(end.result());
         }
         return found instanceof RollbackTargetSearch.Found.Spec known
-                ? new ReleaseStart(process, known.spec(), newId, hasStarted, known.noOpReason())
+                ? new ReleaseStart(process, known.spec(), newId, hasStarted, known.noOpReason(), inGroup)
                         .preflight(clusters, absent)
                 : preflight(clusters, absent);
     }
@@ -196,7 +208,8 @@ public final class ReleaseStart {
                         preflightResults,
                         absent,
                         notes,
-                        process.scheduler().now()))
+                        process.scheduler().now(),
+                        inGroup))
                 .thenCompose(judged -> ConflictingRelease.describe(clusters, spec, judged.others(), process)
                         .thenCompose(others -> decide(clusters, judged, others)))
                 .exceptionally(failure -> onReadFailure(failure, preflightResults)));

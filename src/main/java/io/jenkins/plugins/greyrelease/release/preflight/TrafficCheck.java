@@ -119,6 +119,11 @@ final class TrafficCheck {
         new ConnectionRules(policy, all, routes).problem().ifPresent(problems::add);
         for (TrafficRoute<?> route : routes) {
             PropagationDelayLabel.problem(route.object(), route.name()).ifPresent(problems::add);
+            if (!policy.marksLane().isEmpty() && !RouteConflicts.canMark(route)) {
+                problems.add(route.name()
+                        + " cannot be the entry of a traffic lane, because it cannot set a header for the new"
+                        + " version only. Use an HTTPRoute or a VirtualService with HTTP rules");
+            }
             for (Division division : divisions()) {
                 problems.addAll(
                         route instanceof IngressRoute ingress

@@ -70,6 +70,7 @@ public record ReleasesInProgress(
      *     that matches the plan label
      * @param ended whether the release has finished in this cluster. If so, the labels are gone, and only the Lease
      *     shows that the release still has an owner
+     * @param group the ID of the release group that the app is a member of; empty if there is none
      */
     public record Locked(
             FleetMember member,
@@ -78,7 +79,8 @@ public record ReleasesInProgress(
             boolean rollsBack,
             String paused,
             Optional<ReleaseSpec> request,
-            boolean ended) {}
+            boolean ended,
+            String group) {}
 
     /** Returns the distinct release IDs. Releases in different clusters can run concurrently. */
     public List<String> releases() {
@@ -212,7 +214,8 @@ public record ReleasesInProgress(
                             .map(PauseReason::describe)
                             .orElse(""),
                     isLocked() ? ReleaseSpecJson.in(record, label(ReleaseLabels.PLAN)) : Optional.empty(),
-                    !isLocked());
+                    !isLocked(),
+                    label(ReleaseLabels.GROUP));
         }
     }
 

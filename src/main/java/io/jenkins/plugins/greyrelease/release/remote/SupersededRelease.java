@@ -96,16 +96,19 @@ public final class SupersededRelease {
                 .thenCompose(now -> now.locked().stream()
                         .filter(each -> each.release().equals(release))
                         .findFirst()
-                        .map(each -> new RemoteCommand(
-                                        each,
-                                        newer.namespace(),
-                                        newer.app(),
-                                        new RemoteCommand.Request(
-                                                Release.Command.ROLL_BACK_NOW, "a newer release", List.of()),
-                                        process.scheduler(),
-                                        process.ids())
-                                .send()
-                                .thenApply(SupersededRelease::unheard))
+                        .map(each -> !each.group().isEmpty()
+                                ? CompletableFuture.completedFuture(Optional.of(
+                                        ConflictingRelease.inGroup(newer.namespace(), newer.app(), each.group())))
+                                : new RemoteCommand(
+                                                each,
+                                                newer.namespace(),
+                                                newer.app(),
+                                                new RemoteCommand.Request(
+                                                        Release.Command.ROLL_BACK_NOW, "a newer release", List.of()),
+                                                process.scheduler(),
+                                                process.ids())
+                                        .send()
+                                        .thenApply(SupersededRelease::unheard))
                         .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty())));
     }
 
@@ -131,8 +134,10 @@ public final class SupersededRelease {
     /**
      * Finds the older release and prepares it for rollback. Returns empty if no release is in progress any more. The
      * future never fails with a KubeException.
+     *
+     * @param known the ID of the release if it belongs to a group. Such a release is briefly unlocked in its rollback
      */
-    public CompletableFuture<Optional<ReleaseStart.Result>> find() {
+    public CompletableFuture<Optional<ReleaseStart.Result>> find(Optional<String> known) {
         List<CompletableFuture<ClusterData>> queried = new ArrayList<>();
         for (String name :
                 onlyNewerClusters ? newer.clusters() : process.fleet().names()) {
@@ -141,7 +146,21 @@ public final class SupersededRelease {
                     .filter(member -> member.allows(newer.namespace()))
                     .ifPresent(member -> queried.add(query(member)));
         }
-        return Futures.all(queried).thenCompose(this::decide);
+        return Futures.all(queried).thenCompose(results -> known.map(release -> openMember(release, results))
+                .orElseGet(() -> decide(results)));
+    }
+
+    private CompletableFuture<Optional<ReleaseStart.Result>> openMember(String release, List<ClusterData> all) {
+        List<ClusterData> results = all.stream()
+                .filter(each -> !newer.without().contains(each.member().name()))
+                .toList();
+        List<ClusterData> app =
+                results.stream().filter(each -> each.stable().isPresent()).toList();
+        return openForRollback(
+                release,
+                results,
+                app,
+                app.stream().filter(each -> each.release().equals(release)).toList());
     }
 
     private CompletableFuture<ClusterData> query(FleetMember member) {
@@ -188,7 +207,7 @@ public final class SupersededRelease {
         HasMetadata stable = locked.get(0).stable().orElseThrow();
         String leader = Workloads.label(stable, ReleaseLabels.LEADER);
         if (leader.isEmpty()) {
-            return openForRollback(stable, results, app, locked);
+            return openForRollback(release, results, app, locked);
         }
         // Rolling back one workload alone would take it away from a release that may still be running.
         return WorkloadLookup.find(locked.get(0).member().cluster(), newer.namespace(), leader, Optional.empty())
@@ -199,12 +218,12 @@ public final class SupersededRelease {
                 .thenCompose(isLed -> isLed
                         ? CompletableFuture.completedFuture(Optional.of(new ReleaseStart.Result.Refused(
                                 List.of(Message.plain(ConflictingRelease.ledBy(stable))))))
-                        : openForRollback(stable, results, app, locked));
+                        : openForRollback(release, results, app, locked));
     }
 
     private CompletableFuture<Optional<ReleaseStart.Result>> openForRollback(
-            HasMetadata stable, List<ClusterData> results, List<ClusterData> app, List<ClusterData> locked) {
-        String release = Workloads.label(stable, ReleaseLabels.RELEASE);
+            String release, List<ClusterData> results, List<ClusterData> app, List<ClusterData> locked) {
+        Optional<HasMetadata> stable = locked.stream().findFirst().flatMap(ClusterData::stable);
         CompletableFuture<List<RolloutContext>> started = all(locked.stream()
                 .map(each -> process.strategy(newer)
                         .inProgress(
@@ -220,7 +239,9 @@ public final class SupersededRelease {
                             .toList();
                     List<RolloutContext> others = new ArrayList<>(ended);
                     others.addAll(unreachable(release, results, excluded, records));
-                    return Optional.of(opened(stable, held, others, excluded));
+                    return held.isEmpty() && others.isEmpty()
+                            ? Optional.<ReleaseStart.Result>empty()
+                            : Optional.of(opened(release, stable, held, others, excluded));
                 }))
                 .exceptionally(failure -> Optional.of(new ReleaseStart.Result.Unanswered(
                         List.of(KubeCalls.cause("", "read release " + release + " of " + newer.app(), failure)
@@ -324,7 +345,11 @@ public final class SupersededRelease {
     }
 
     private ReleaseStart.Result opened(
-            HasMetadata stable, List<RolloutContext> held, List<RolloutContext> others, List<ExcludedCluster> notes) {
+            String release,
+            Optional<HasMetadata> stable,
+            List<RolloutContext> held,
+            List<RolloutContext> others,
+            List<ExcludedCluster> notes) {
         Map<String, RolloutContext> contexts = new LinkedHashMap<>();
         for (String name : process.fleet().names()) {
             Stream.concat(held.stream(), others.stream())
@@ -341,14 +366,15 @@ public final class SupersededRelease {
         Plan plan = Plan.of(PlanBinding.of(spec), desired);
         FleetState state = new FleetState(
                 plan, spec, Intent.BACK, Optional.empty(), progress, WaveGroup.of(plan), Set.of(), Map.of());
-        String release = Workloads.label(stable, ReleaseLabels.RELEASE);
         return new ReleaseStart.Result.Open(
                 release,
                 true,
-                Workloads.label(stable, ReleaseLabels.PLAN),
+                stable.map(each -> Workloads.label(each, ReleaseLabels.PLAN))
+                        .orElseGet(() -> PlanBinding.label(plan.hash())),
                 state,
                 contexts,
-                PreflightResults.pendingRollback(stable, spec).orElse(Message.plain("superseded by a newer release")),
+                stable.flatMap(each -> PreflightResults.pendingRollback(each, spec))
+                        .orElse(Message.plain("superseded by a newer release")),
                 notes.stream().filter(note -> note.release().equals(release)).toList(),
                 "");
     }
@@ -371,6 +397,8 @@ public final class SupersededRelease {
 
     /** Builds a specification for the older release with the fields that its rollback needs. */
     private ReleaseSpec requestedRollback(List<String> clusters, String image) {
+        // The rollback of a group needs its stages and its lane. Clusters that a member was excluded from have neither.
+        boolean isMember = newer.memberOf().isPresent() && !onlyNewerClusters;
         return new ReleaseSpec(
                 newer.app(),
                 newer.namespace(),
@@ -384,8 +412,10 @@ public final class SupersededRelease {
                 newer.limits().withCapacity(Capacity.AUTO),
                 newer.timing().withSoak(Duration.ZERO),
                 FailurePolicy.DEFAULT,
-                TrafficPolicy.DEFAULT,
-                WorkloadPolicy.DEFAULT.with(newer.workload().kind()),
+                isMember ? newer.traffic() : TrafficPolicy.DEFAULT,
+                isMember
+                        ? newer.workload()
+                        : WorkloadPolicy.DEFAULT.with(newer.workload().kind()),
                 true,
                 List.of());
     }

@@ -120,6 +120,11 @@ public final class PlanBinding {
                     ? "manifests " + hash
                     : manifest(hash);
         }
+        if (change instanceof Change.Group group) {
+            String plans = group.members().stream().map(each -> of(each).hash()).collect(Collectors.joining());
+            return "group " + Hashes.sha256(plans).substring(0, 16) + " ("
+                    + group.layout().describe() + ")";
+        }
         if (change instanceof Change.Configured configured) {
             return configured.code().map(code -> change(code) + " with ").orElse("")
                     + describeConfig(configured.files());

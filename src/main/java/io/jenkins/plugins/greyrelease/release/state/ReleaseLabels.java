@@ -231,6 +231,9 @@ public final class ReleaseLabels {
     /** An annotation on an object that Helm must not delete until the release has ended. */
     public static final String KEPT = PREFIX + "kept";
 
+    /** On a locked member of a release group: the group's release ID. */
+    public static final String GROUP = PREFIX + "group";
+
     private ReleaseLabels() {}
 
     /**

@@ -118,6 +118,20 @@ public final class ReleaseSpecJson {
                 .equals(request(record).path(CHANGE).path(PATCH).asText());
     }
 
+    /** Returns a request with the stored traffic and workload policies. They are readable for every kind of change. */
+    public static Optional<ReleaseSpec> withPolicies(ReleaseSpec spec, Optional<ConfigMap> record) {
+        try {
+            return Optional.of(request(record))
+                    .filter(node -> node.has(CHANGE))
+                    .map(node -> spec.with(
+                            GroupFields.read(node, TrafficPolicy.DEFAULT),
+                            GroupFields.read(node, WorkloadPolicy.DEFAULT)));
+        } catch (IllegalArgumentException e) {
+            // Ignore data that was corrupted by a manual edit.
+            return Optional.empty();
+        }
+    }
+
     private static JsonNode request(Optional<ConfigMap> record) {
         try {
             return Json.readTree(record.flatMap(each -> Optional.ofNullable(each.getData()))

@@ -12,10 +12,21 @@ import java.util.Optional;
  * @param match requests that always go to the new version
  * @param mirror the percentage of the old version's requests that is mirrored to the new version
  * @param users the users on the new version; all other users with an ID stay on the old version
+ * @param mark see {@link TrafficPolicy#marksLane}
  */
-public record Division(int share, int mirror, List<RequestMatch> match, Optional<UserShare> users) {
+public record Division(int share, int mirror, List<RequestMatch> match, Optional<UserShare> users, String mark) {
     public Division {
         match = List.copyOf(match);
+    }
+
+    /** Creates a split that marks no requests. */
+    public Division(int share, int mirror, List<RequestMatch> match, Optional<UserShare> users) {
+        this(share, mirror, match, users, "");
+    }
+
+    /** Returns a copy that marks the requests for the new version, if the policy asks for it. */
+    public Division marked(TrafficPolicy policy) {
+        return new Division(share, mirror, match, users, policy.marksLane());
     }
 
     /** Creates a split by weight only. */
@@ -34,18 +45,23 @@ public record Division(int share, int mirror, List<RequestMatch> match, Optional
                 .toList();
         int batches = policy.usersShare().size();
         if (batches == 0) {
-            return new Division(share, policy.mirror(), match, Optional.empty());
+            return new Division(share, policy.mirror(), match, Optional.empty()).marked(policy);
         }
         int percent = batch < 1 ? 0 : policy.usersShare().get(Math.min(batch, batches) - 1);
         String[] by = policy.usersBy().split(" ", 2);
         return new Division(
-                share, policy.mirror(), match, Optional.of(new UserShare(by[0], by[1], policy.ids(), percent)));
+                        share, policy.mirror(), match, Optional.of(new UserShare(by[0], by[1], policy.ids(), percent)))
+                .marked(policy);
     }
 
     /** Returns a copy with a different percentage of users on the new version. */
     Division withUsers(int percent) {
         return new Division(
-                share, mirror, match, users.map(each -> new UserShare(each.in(), each.name(), each.ids(), percent)));
+                share,
+                mirror,
+                match,
+                users.map(each -> new UserShare(each.in(), each.name(), each.ids(), percent)),
+                mark);
     }
 
     /**

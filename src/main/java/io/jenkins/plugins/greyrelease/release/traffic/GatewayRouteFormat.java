@@ -3,6 +3,7 @@ package io.jenkins.plugins.greyrelease.release.traffic;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.jenkins.plugins.greyrelease.release.TrafficPolicy;
 import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import java.util.stream.Stream;
 record GatewayRouteFormat() implements RouteFormat {
     private static final String RULES = "rules";
     private static final String FILTERS = "filters";
+    private static final String HEADER_FILTER = "RequestHeaderModifier";
     private static final String MIRROR = "RequestMirror";
 
     @Override
@@ -122,5 +124,42 @@ record GatewayRouteFormat() implements RouteFormat {
                 .put("type", condition.isPattern() ? "RegularExpression" : "Exact")
                 .put("name", condition.name())
                 .put("value", condition.value());
+    }
+
+    /** A reference can have only one filter of this type, so an existing filter is extended. */
+    @Override
+    public void mark(ObjectNode ref, String value) {
+        ObjectNode changes = headerChanges(ref).orElseGet(() -> ref.withArray(FILTERS)
+                .addObject()
+                .put("type", HEADER_FILTER)
+                .putObject("requestHeaderModifier"));
+        if (value.isEmpty()) {
+            changes.withArray("remove").add(TrafficPolicy.LANE_HEADER);
+        } else {
+            changes.withArray("set")
+                    .addObject()
+                    .put("name", TrafficPolicy.LANE_HEADER)
+                    .put("value", value);
+        }
+    }
+
+    @Override
+    public void unmark(ObjectNode ref) {
+        headerChanges(ref).filter(changes -> !changes.isEmpty()).ifPresent(changes -> {
+            RouteFormat.removeIf(changes, "remove", name -> name.asText().equals(TrafficPolicy.LANE_HEADER));
+            RouteFormat.removeIf(
+                    changes, "set", header -> header.path("name").asText().equals(TrafficPolicy.LANE_HEADER));
+            RouteFormat.removeIf(
+                    ref,
+                    FILTERS,
+                    filter -> changes.isEmpty() && filter.path("type").asText().equals(HEADER_FILTER));
+        });
+    }
+
+    private static Optional<ObjectNode> headerChanges(ObjectNode ref) {
+        return JsonTrees.items(ref.path(FILTERS))
+                .map(filter -> filter.path("requestHeaderModifier"))
+                .flatMap(changes -> changes instanceof ObjectNode object ? Stream.of(object) : Stream.empty())
+                .findFirst();
     }
 }

@@ -3,6 +3,7 @@ package io.jenkins.plugins.greyrelease.release.traffic;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.jenkins.plugins.greyrelease.release.TrafficPolicy;
 import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.util.List;
 import java.util.Locale;
@@ -15,6 +16,7 @@ import java.util.stream.Stream;
 /** VirtualServices of Istio. */
 record IstioRouteFormat() implements RouteFormat {
     private static final String MIRRORS = "mirrors";
+    private static final String LANE_HEADER = TrafficPolicy.LANE_HEADER.toLowerCase(Locale.ROOT);
     private static final String HTTP = "http";
     private static final List<String> CONNECTIONS = List.of("tcp", "tls");
 
@@ -166,5 +168,32 @@ record IstioRouteFormat() implements RouteFormat {
                                 ? condition.name()
                                 : condition.name().toLowerCase(Locale.ROOT))
                 .put(condition.isPattern() ? "regex" : "exact", condition.value());
+    }
+
+    @Override
+    public void mark(ObjectNode ref, String value) {
+        ObjectNode changes = ref.withObject("/headers/request");
+        if (value.isEmpty()) {
+            changes.withArray("remove").add(LANE_HEADER);
+        } else {
+            changes.withObject("/set").put(LANE_HEADER, value);
+        }
+    }
+
+    @Override
+    public void unmark(ObjectNode ref) {
+        if (ref.at("/headers/request") instanceof ObjectNode changes && !changes.isEmpty()) {
+            RouteFormat.removeIf(changes, "remove", name -> name.asText().equals(LANE_HEADER));
+            if (changes.get("set") instanceof ObjectNode set && set.remove(LANE_HEADER) != null && set.isEmpty()) {
+                changes.remove("set");
+            }
+            ObjectNode headers = (ObjectNode) ref.get("headers");
+            if (changes.isEmpty()) {
+                headers.remove("request");
+            }
+            if (headers.isEmpty()) {
+                ref.remove("headers");
+            }
+        }
     }
 }

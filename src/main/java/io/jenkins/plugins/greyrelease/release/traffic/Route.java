@@ -189,6 +189,10 @@ record Route(GenericKubernetesResource object, ArrayNode rules, String appNamesp
         if (division.match().stream().anyMatch(RequestMatch::isQuery)) {
             features.put(GatewayFeatures.QUERY, "Use a header or a cookie in 'match'");
         }
+        if (!division.mark().isEmpty()) {
+            features.put(
+                    GatewayFeatures.BACKEND_HEADERS, "Upgrade the gateway, or release the group without 'traffic'");
+        }
         return features;
     }
 

@@ -165,4 +165,9 @@ public record RouteConflicts(List<TrafficRoute<?>> all, List<TrafficRoute<?>> di
                 ? rules.dividedTargets().stream().anyMatch(target -> !names.includes(target) || !rules.leadsToApp())
                 : route.share().isPresent() && !route.leadsToApp();
     }
+
+    /** Whether the route can set a header on the requests for one version. */
+    public static boolean canMark(TrafficRoute<?> route) {
+        return route instanceof RuleRoute rules && !rules.requestRules().isEmpty();
+    }
 }

@@ -53,6 +53,16 @@ interface RouteFormat {
     /** Copies the reference, and points the copy to the given Service. */
     ObjectNode to(ObjectNode ref, String service);
 
+    /**
+     * Makes a backend reference set the lane header.
+     *
+     * @param value empty to remove the header instead
+     */
+    void mark(ObjectNode ref, String value);
+
+    /** Undoes {@link #mark}. */
+    void unmark(ObjectNode ref);
+
     /** Makes a rule mirror the given percentage of its requests to the referenced Service. */
     void mirror(ObjectNode rule, ObjectNode ref, int percent);
 

@@ -150,8 +150,8 @@ final class RouteRules {
             int weight = route.weight(rule, ref) * scale;
             if (isAppRef(route, rule, ref)) {
                 int canary = (int) ((long) weight * division.share() / SCALE);
-                refs.add(to(route, ref, Track.STABLE).put(WEIGHT, weight - canary));
-                refs.add(to(route, ref, Track.CANARY).put(WEIGHT, canary));
+                refs.add(marked(route, rule, ref, Track.STABLE, division).put(WEIGHT, weight - canary));
+                refs.add(marked(route, rule, ref, Track.CANARY, division).put(WEIGHT, canary));
             } else {
                 refs.add(weight == 0 ? ref.deepCopy() : ref.deepCopy().put(WEIGHT, weight));
             }
@@ -187,12 +187,21 @@ final class RouteRules {
         }
         ArrayNode refs = copy.putArray(route.format().refs());
         for (ObjectNode ref : route.refs(rule)) {
-            refs.add(isAppRef(route, rule, ref) ? to(route, ref, pinned.to()) : ref.deepCopy());
+            refs.add(isAppRef(route, rule, ref) ? marked(route, rule, ref, pinned.to(), division) : ref.deepCopy());
         }
         if (pinned.to() == Track.STABLE) {
             mirror(route, rule, copy, division);
         }
         return copy;
+    }
+
+    /** Like {@link #to}, with the lane header if the app is the entry of a lane. */
+    private ObjectNode marked(Route route, JsonNode rule, ObjectNode ref, Track track, Division division) {
+        ObjectNode generated = to(route, ref, track);
+        if (!division.mark().isEmpty() && Route.isForRequests(rule)) {
+            route.format().mark(generated, track == Track.CANARY ? division.mark() : "");
+        }
+        return generated;
     }
 
     private ObjectNode to(Route route, ObjectNode ref, Track track) {
@@ -278,6 +287,7 @@ final class RouteRules {
         ObjectNode own = route.format()
                 .to(ref, names.origin(route.target(ref).orElseThrow().service()));
         own.remove(WEIGHT);
+        route.format().unmark(own);
         return own;
     }
 

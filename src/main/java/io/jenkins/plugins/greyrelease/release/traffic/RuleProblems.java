@@ -2,8 +2,10 @@ package io.jenkins.plugins.greyrelease.release.traffic;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.jenkins.plugins.greyrelease.kube.Kind;
+import io.jenkins.plugins.greyrelease.release.TrafficPolicy;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 
 /** Finds the problems within one route that prevent the requested traffic split. Each message includes a fix. */
@@ -66,11 +68,26 @@ final class RuleProblems {
             add(
                     "cannot hash user IDs, which is required when 'ids' is 'text'. Only proxies that read their rules from a ConfigMap support hashing. List only that ConfigMap in 'routes'. Alternatively, remove 'ids' and identify the users by IDs that end in digits");
         }
+        if (!division.mark().isEmpty() && isGrpc) {
+            add(
+                    "cannot be the entry of a traffic lane, because Gateways do not report whether they can set a header for one"
+                            + " backend of a GRPCRoute. List only the other routes in 'routes'");
+        }
+        if (!division.mark().isEmpty() && route.requestRules().stream().anyMatch(RuleProblems::usesLaneHeader)) {
+            add("already uses the header " + TrafficPolicy.LANE_HEADER
+                    + " in a rule for this app. Remove it, because the release sets that header");
+        }
         if (division.mirror() > 0 && isGrpc) {
             add("cannot be used with 'mirror', because Gateways do not report whether"
                     + " they support mirroring for GRPCRoutes. Remove 'mirror', or list only"
                     + " the other routes in 'routes', such as 'HTTPRoute/NAME'");
         }
+    }
+
+    private static boolean usesLaneHeader(JsonNode rule) {
+        return rule.toString()
+                .toLowerCase(Locale.ROOT)
+                .contains('"' + TrafficPolicy.LANE_HEADER.toLowerCase(Locale.ROOT) + '"');
     }
 
     private void weights(JsonNode rule) {

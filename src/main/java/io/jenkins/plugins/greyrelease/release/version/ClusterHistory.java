@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.jenkins.plugins.greyrelease.release.PodImages;
 import io.jenkins.plugins.greyrelease.release.ReleaseEvent.Kind;
 import io.jenkins.plugins.greyrelease.release.ReleaseResult.Outcome;
+import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.state.AppRecord;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseStartDetails;
@@ -13,7 +14,13 @@ import io.jenkins.plugins.greyrelease.release.version.RevisionHistory.Revision;
 import java.util.Optional;
 
 /** The release history of an app in one cluster, derived from the app's Deployment, ReplicaSets and release record. */
-public record ClusterHistory(HasMetadata stable, RevisionHistory revisions, AppRecord record) {
+public record ClusterHistory(
+        HasMetadata stable, RevisionHistory revisions, AppRecord record, Optional<ReleaseSpec> request) {
+
+    /** Creates the history of an app whose release in progress, if any, does not matter. */
+    public ClusterHistory(HasMetadata stable, RevisionHistory revisions, AppRecord record) {
+        this(stable, revisions, record, Optional.empty());
+    }
 
     /** Describes whether the changes of one release are still in effect in a cluster. */
     sealed interface Remains {
@@ -64,6 +71,24 @@ public record ClusterHistory(HasMetadata stable, RevisionHistory revisions, AppR
                             : replaced());
         }
         return Optional.of(successor(release).orElseGet(() -> remains(release, start.get())));
+    }
+
+    /**
+     * Returns why this release is neither still deployed nor rolled back. It is empty if the release was never here.
+     */
+    public Optional<String> changeSince(String release) {
+        if (!inProgress().isEmpty()) {
+            return Optional.of("release " + inProgress() + " is in progress");
+        }
+        return remainsOf(release)
+                .flatMap(remains -> remains instanceof Remains.Gone gone
+                        ? Optional.of("release " + release + " " + gone.reason())
+                        : Optional.empty())
+                .filter(reason -> ReleaseStartDetails.in(record.of(release))
+                                .filter(start -> TemplateHash.matches(
+                                        start.fromTemplate(), revisions.now().template()))
+                                .isEmpty()
+                        && !rolledBack(release));
     }
 
     private Remains remains(String release, ReleaseStartDetails start) {

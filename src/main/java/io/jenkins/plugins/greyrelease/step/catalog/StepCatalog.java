@@ -21,6 +21,7 @@ import io.jenkins.plugins.greyrelease.step.node.RackSpreadArgs;
 import io.jenkins.plugins.greyrelease.step.pod.IsolatePodArgs;
 import io.jenkins.plugins.greyrelease.step.pod.PodExecArgs;
 import io.jenkins.plugins.greyrelease.step.release.CanaryBatchArgs;
+import io.jenkins.plugins.greyrelease.step.release.ReleaseGroupArgs;
 import io.jenkins.plugins.greyrelease.step.release.RollbackArgs;
 import io.jenkins.plugins.greyrelease.step.release.TrafficShiftArgs;
 import java.util.List;
@@ -68,6 +69,7 @@ public final class StepCatalog {
             new Entry(MANUAL_APPROVAL, ManualApprovalArgs::from, Optional.empty()),
             new Entry(CANARY_BATCH, CanaryBatchArgs::from, Optional.empty()),
             new Entry(CanaryBatchArgs.BLUE_GREEN, CanaryBatchArgs::blueGreen, Optional.empty()),
+            new Entry(ReleaseGroupArgs.SPEC, ReleaseGroupArgs::from, Optional.empty()),
             task(TrafficShiftArgs.SPEC, TrafficShiftArgs::from),
             new Entry(ROLLBACK, RollbackArgs::from, Optional.empty()),
             task(HpaPolicyArgs.SPEC, HpaPolicyArgs::from),
@@ -114,7 +116,7 @@ public final class StepCatalog {
 
     /** The steps that release something. */
     public static List<StepSpec> releases() {
-        return List.of(CANARY_BATCH, CanaryBatchArgs.BLUE_GREEN, ROLLBACK);
+        return List.of(CANARY_BATCH, CanaryBatchArgs.BLUE_GREEN, ReleaseGroupArgs.SPEC, ROLLBACK);
     }
 
     /** Whether the step is a task, and neither a release nor an approval. */

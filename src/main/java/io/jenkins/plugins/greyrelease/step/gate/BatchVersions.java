@@ -27,7 +27,7 @@ record BatchVersions(String cluster, Map<String, String> stable, Map<String, Str
     private static final String REVISION = "controller-revision-hash";
 
     private static final String NO_BATCH_MESSAGE = "this gate compares the two versions of a release in progress."
-            + " Call it inside the block of canaryBatch or blueGreen";
+            + " Call it inside the block of canaryBatch, blueGreen or releaseGroup";
 
     /**
      * Returns the batch that a gate examines.

@@ -90,6 +90,6 @@ public record LogGateArgs(LinePattern pattern, Optional<String> container, GateS
 
     @Override
     public RunningTask run(StepEnvironment host, List<FleetMember> members, TaskRunner.Rules rules) {
-        return new LogGateRun(host, this, rules);
+        return MemberGates.of(host, each -> new LogGateRun(each, this, rules));
     }
 }

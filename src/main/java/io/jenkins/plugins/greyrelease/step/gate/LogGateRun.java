@@ -56,7 +56,8 @@ final class LogGateRun extends AbstractTask {
         BatchTraffic traffic = new BatchTraffic(
                 host,
                 BatchVersions.of(batch),
-                "logGate " + args.container().orElse("") + " " + args.pattern().expression());
+                batch.notePrefix() + "logGate " + args.container().orElse("") + " "
+                        + args.pattern().expression());
         if (traffic.hasNoReference()) {
             end(GateVerdict.NOT_COMPARED, List.of(VersionCounts.NONE, VersionCounts.NONE));
             return outcome;

@@ -196,6 +196,6 @@ public record MetricGateArgs(
 
     @Override
     public RunningTask run(StepEnvironment host, List<FleetMember> members, TaskRunner.Rules rules) {
-        return new MetricGateRun(host, this, rules);
+        return MemberGates.of(host, each -> new MetricGateRun(each, this, rules));
     }
 }

@@ -65,7 +65,8 @@ final class MetricGateRun extends AbstractTask {
         BatchTraffic traffic = new BatchTraffic(
                 host,
                 BatchVersions.of(batch),
-                "metricGate " + servers.name() + " " + args.requests().describe());
+                batch.notePrefix() + "metricGate " + servers.name() + " "
+                        + args.requests().describe());
         if (traffic.hasNoReference()) {
             end(GateVerdict.NOT_COMPARED, VersionCounts.NONE);
         } else {

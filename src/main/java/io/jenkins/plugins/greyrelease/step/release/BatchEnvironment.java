@@ -31,13 +31,29 @@ final class BatchEnvironment {
                 "GREY_PREVIEW", joined(batch, BatchReport.ClusterEntry::preview).strip());
         environment.put("GREY_IMAGE", batch.image());
         environment.put("GREY_PLAN", batch.planHash());
+        batch.stage().ifPresent(stage -> {
+            environment.put("GREY_GROUP", spec.app());
+            environment.put("GREY_STAGE", Integer.toString(stage.number()));
+            environment.put("GREY_APP", joined(batch, BatchReport.ClusterEntry::stable));
+            environment.put("GREY_CLUSTER", batch.places().get(0).cluster());
+            environment.put(
+                    "GREY_IMAGE",
+                    stage.images().stream()
+                            .map(image -> image.replaceAll("[, ]+", ","))
+                            .collect(Collectors.joining(" ")));
+        });
         return environment;
     }
 
     /** Returns a label such as {@code batch 2/3 gd9-a}. */
     static String label(BatchReport batch) {
-        return "batch " + batch.batch() + "/" + batch.batches() + " "
-                + joined(batch, BatchReport.ClusterEntry::cluster);
+        return batch.stage()
+                        .map(stage -> "stage " + stage.number() + "/" + stage.stages() + " ")
+                        .orElse("") + "batch " + batch.batch() + "/" + batch.batches() + " "
+                + batch.places().stream()
+                        .map(BatchReport.ClusterEntry::cluster)
+                        .distinct()
+                        .collect(Collectors.joining(" "));
     }
 
     private static String joined(BatchReport batch, Function<BatchReport.ClusterEntry, String> part) {

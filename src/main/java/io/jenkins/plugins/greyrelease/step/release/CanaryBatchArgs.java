@@ -9,6 +9,7 @@ import io.jenkins.plugins.greyrelease.plan.BatchSize;
 import io.jenkins.plugins.greyrelease.plan.Spread;
 import io.jenkins.plugins.greyrelease.release.Batches;
 import io.jenkins.plugins.greyrelease.release.FailurePolicy;
+import io.jenkins.plugins.greyrelease.release.GroupLayout;
 import io.jenkins.plugins.greyrelease.release.PodLimits;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec.Capacity;
@@ -419,6 +420,39 @@ public record CanaryBatchArgs(
         if (batches.maxParallel() > 1) {
             reader.misplaced(MAX_PARALLEL, ONLY_IN_SEQUENCE);
         }
+    }
+
+    /** Returns a copy for a member of a release group. */
+    CanaryBatchArgs in(GroupLayout group, List<String> groupClusters) {
+        return with(groupClusters, traffic, workload.in(group));
+    }
+
+    CanaryBatchArgs with(TrafficPolicy lane) {
+        return with(clusters, lane, workload);
+    }
+
+    private CanaryBatchArgs with(List<String> groupClusters, TrafficPolicy lane, WorkloadPolicy policy) {
+        return new CanaryBatchArgs(
+                app,
+                image,
+                manifest,
+                manifests,
+                tool,
+                config,
+                patch,
+                namespace,
+                container,
+                groupClusters,
+                batches,
+                limits,
+                timing,
+                failures,
+                failOnUnstable,
+                lane,
+                policy,
+                gitopsHandled,
+                supersede,
+                without);
     }
 
     public AppName appName() {

@@ -15,10 +15,12 @@ import io.jenkins.plugins.greyrelease.release.remote.PinnedDigests;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
 import io.jenkins.plugins.greyrelease.step.AppName;
 import io.jenkins.plugins.greyrelease.step.ClusterChoice;
+import io.jenkins.plugins.greyrelease.step.MemberEnvironment;
 import io.jenkins.plugins.greyrelease.step.RunReleases;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.TagResolver;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,7 +37,7 @@ import java.util.function.Supplier;
 public sealed interface ReleaseRequest {
 
     /**
-     * Parses the arguments of {@code canaryBatch}, {@code blueGreen} or {@code rollback}.
+     * Parses the arguments of {@code canaryBatch}, {@code blueGreen}, {@code releaseGroup} or {@code rollback}.
      *
      * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException listing all problems
      */
@@ -47,6 +49,9 @@ public sealed interface ReleaseRequest {
         if (step.name().equals(CanaryBatchArgs.BLUE_GREEN.name())) {
             return new Canary(CanaryBatchArgs.blueGreen(given), Optional.empty());
         }
+        if (step.name().equals(ReleaseGroupArgs.SPEC.name())) {
+            return new Group(ReleaseGroupArgs.from(given));
+        }
         if (step.name().equals(RollbackArgs.SPEC.name())) {
             return new Rollback(RollbackArgs.from(given));
         }
@@ -55,13 +60,18 @@ public sealed interface ReleaseRequest {
 
     /** Whether the step releases a new version instead of rolling back. */
     static boolean isNew(StepSpec step) {
-        return List.of(CanaryBatchArgs.SPEC.name(), CanaryBatchArgs.BLUE_GREEN.name())
+        return List.of(CanaryBatchArgs.SPEC.name(), CanaryBatchArgs.BLUE_GREEN.name(), ReleaseGroupArgs.SPEC.name())
                 .contains(step.name());
     }
 
     String app();
 
     String namespace();
+
+    /** Returns the arguments of each app that gets a new version; none for a rollback. */
+    default List<CanaryBatchArgs> newVersions() {
+        return List.of();
+    }
 
     /** Whether to first roll back another release of the same app, if one is in progress. */
     boolean supersede();
@@ -107,6 +117,12 @@ public sealed interface ReleaseRequest {
      * @param plan the path of a saved plan that this release must match
      */
     record Canary(CanaryBatchArgs args, Optional<String> plan) implements ReleaseRequest {
+
+        @Override
+        public List<CanaryBatchArgs> newVersions() {
+            return List.of(args);
+        }
+
         @Override
         public CompletableFuture<Optional<SavedRelease>> planned(StepEnvironment host) {
             return plan.filter(file -> host.hasPlannedClusters())
@@ -270,6 +286,53 @@ public sealed interface ReleaseRequest {
         }
     }
 
+    /** A {@code releaseGroup} request. */
+    record Group(ReleaseGroupArgs args) implements ReleaseRequest {
+
+        @Override
+        public String app() {
+            return args.name();
+        }
+
+        @Override
+        public String namespace() {
+            return args.namespace();
+        }
+
+        @Override
+        public boolean supersede() {
+            return false;
+        }
+
+        @Override
+        public boolean failOnUnstable() {
+            return args.failOnUnstable();
+        }
+
+        @Override
+        public List<CanaryBatchArgs> newVersions() {
+            return args.members();
+        }
+
+        /** Every member must exist in all clusters that run any member. Preflight rejects the group otherwise. */
+        @Override
+        public CompletableFuture<ReleaseSpec> spec(StepEnvironment host) {
+            return Futures.all(args.members().stream()
+                            .map(each -> chosen(host.fleet(), args.clusters(), namespace(), each.appName()))
+                            .toList())
+                    .thenApply(found ->
+                            found.stream().flatMap(List::stream).distinct().toList())
+                    .thenCompose(clusters -> {
+                        List<ReleaseSpec> members = new ArrayList<>();
+                        return Futures.inOrder(args.members(), each -> new Canary(
+                                                each.in(args.layout(), clusters), Optional.empty())
+                                        .spec(new MemberEnvironment(host, each.app()))
+                                        .thenAccept(members::add))
+                                .thenApply(done -> ReleaseSpec.group(args.layout(), clusters, members));
+                    });
+        }
+    }
+
     /** A {@code rollback} request. */
     record Rollback(RollbackArgs args) implements ReleaseRequest {
 
@@ -278,7 +341,9 @@ public sealed interface ReleaseRequest {
             if (args.to().isEmpty()) {
                 RunReleases run = host.runReleases(namespace(), app());
                 if (args.release().isPresent() || run.ownOnly()) {
-                    return new ReleaseUndo(host, args, run.started()).run();
+                    return new GroupUndo(host, args, run.started()).run().thenCompose(group -> group.map(
+                                    CompletableFuture::completedFuture)
+                            .orElseGet(() -> new ReleaseUndo(host, args, run.started()).run()));
                 }
             }
             return ReleaseRequest.super.run(host, hasBlock);

@@ -7,6 +7,7 @@ import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.KubeException;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
 import io.jenkins.plugins.greyrelease.manifest.ManifestJson;
+import io.jenkins.plugins.greyrelease.release.GroupLayout;
 import io.jenkins.plugins.greyrelease.release.PodImages;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec.Change;
@@ -16,6 +17,7 @@ import io.jenkins.plugins.greyrelease.release.state.AppRecord;
 import io.jenkins.plugins.greyrelease.release.state.KubeCalls;
 import io.jenkins.plugins.greyrelease.release.state.PlanBinding;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
+import io.jenkins.plugins.greyrelease.release.state.ReleaseSpecJson;
 import io.jenkins.plugins.greyrelease.release.state.WorkloadRevision;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.release.version.ClusterHistory;
@@ -296,10 +298,51 @@ final class ReleaseUndo {
                         (revisions, record) -> new ClusterHistory(
                                 stable,
                                 RevisionHistory.of(member.name(), stable, WorkloadRevision.ownedBy(stable, revisions)),
-                                record.map(AppRecord::of).orElse(AppRecord.NONE)));
+                                record.map(AppRecord::of).orElse(AppRecord.NONE),
+                                ReleaseSpecJson.in(record, Workloads.label(stable, ReleaseLabels.PLAN))));
     }
 
     private static List<ClusterHistory> histories(List<Reading> readings) {
         return readings.stream().flatMap(each -> each.history().stream()).toList();
+    }
+
+    /**
+     * Decides how to undo one member's part of a finished release group.
+     *
+     * @param undo the group that undoes it
+     * @return empty if the member has nothing to undo; fails if the group cannot be undone as a whole
+     */
+    CompletableFuture<Optional<ReleaseSpec>> member(List<String> clusters, GroupLayout undo) {
+        ReleaseSpec requested = args.spec(clusters).in(clusters).without(args.without());
+        return read(requested).thenApply(readings -> {
+            readings.stream()
+                    .flatMap(each -> each.failure().stream())
+                    .findFirst()
+                    .ifPresent(failure -> {
+                        throw new RefusedException(failure.getMessage()
+                                + ". Nothing was changed. Try again, or exclude the cluster with 'without'");
+                    });
+            List<ClusterHistory> histories = histories(readings);
+            return histories.stream()
+                    .flatMap(each -> each.request().stream())
+                    .filter(stored -> stored.memberOf().equals(Optional.of(undo)) && stored.isRollback())
+                    .findFirst()
+                    .or(() -> member(requested, histories));
+        });
+    }
+
+    private Optional<ReleaseSpec> member(ReleaseSpec requested, List<ClusterHistory> histories) {
+        UndoPlan plan = UndoPlan.of(ids, histories);
+        List<String> problems = new ArrayList<>(plan.problems());
+        histories.forEach(each -> each.changeSince(ids.get(0))
+                .ifPresent(reason -> problems.add("cluster " + each.cluster() + ": " + reason)));
+        if (!problems.isEmpty()) {
+            throw new RefusedException("cannot roll back the group because of its member " + args.app() + ": "
+                    + String.join("; ", problems)
+                    + ". Nothing was changed. To roll back single apps, specify their versions with 'to'");
+        }
+        return Optional.of(plan)
+                .filter(each -> !each.clusters().isEmpty())
+                .map(each -> decision(requested, each, List.of()).spec(args));
     }
 }

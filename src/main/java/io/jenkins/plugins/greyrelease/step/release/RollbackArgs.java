@@ -7,6 +7,7 @@ import io.jenkins.plugins.greyrelease.plan.BatchSize;
 import io.jenkins.plugins.greyrelease.plan.Spread;
 import io.jenkins.plugins.greyrelease.release.Batches;
 import io.jenkins.plugins.greyrelease.release.FailurePolicy;
+import io.jenkins.plugins.greyrelease.release.GroupLayout;
 import io.jenkins.plugins.greyrelease.release.PodLimits;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec.OnFailure;
@@ -53,6 +54,8 @@ public record RollbackArgs(
         List<String> without) {
     static final Parameter<List<String>> CLUSTERS =
             CommonParameters.CLUSTERS.ifAbsent("all clusters that run the app, in reverse order");
+    static final Parameter<String> APP =
+            AppName.PARAMETER.ifAbsent("none, which is only valid if 'release' is the ID of a release group");
     static final Parameter<String> TO = Parameter.text("to", "Target version")
             .ifAbsent("the previous version")
             .help("Version to roll back to, as a revision number or an image.")
@@ -73,7 +76,7 @@ public record RollbackArgs(
     public static final StepSpec SPEC = StepSpec.of("rollback", "roll an app back")
             .help("Rolls an app back to an earlier version by restoring the pod template of that version.")
             .parameters(
-                    AppName.PARAMETER,
+                    APP,
                     NAMESPACE,
                     CLUSTERS,
                     TO,
@@ -83,7 +86,7 @@ public record RollbackArgs(
                     CanaryBatchArgs.MAX_PARALLEL,
                     CanaryBatchArgs.SUPERSEDE,
                     CanaryBatchArgs.WITHOUT)
-            .first(NAMESPACE, CLUSTERS, TO, RELEASE);
+            .first(APP, NAMESPACE, CLUSTERS, TO, RELEASE);
 
     public RollbackArgs {
         clusters = List.copyOf(clusters);
@@ -97,7 +100,10 @@ public record RollbackArgs(
      */
     public static RollbackArgs from(Map<String, Object> given) {
         ArgumentReader reader = new ArgumentReader(SPEC, given);
-        AppName name = AppName.of(reader.get(AppName.PARAMETER));
+        AppName name = AppName.of(reader.get(APP));
+        if (!reader.has(APP) && !reader.has(RELEASE)) {
+            reader.problem(APP, "is required. Specify a string");
+        }
         RollbackArgs args = new RollbackArgs(
                 name.name(),
                 name.kind(),
@@ -120,6 +126,20 @@ public record RollbackArgs(
         }
         reader.end();
         return args;
+    }
+
+    /** Returns the arguments for one member of a release group. */
+    RollbackArgs forMember(String member, String memberRelease) {
+        return new RollbackArgs(
+                GroupLayout.app(member),
+                GroupLayout.kind(member),
+                namespace,
+                clusters,
+                to,
+                Optional.of(memberRelease),
+                new Batches(batches.sizes(), Spread.SEQUENCE, 1, false),
+                false,
+                without);
     }
 
     public AppName appName() {

@@ -143,7 +143,9 @@ final class TrafficArgument {
                 ids == UserIds.TEXT,
                 users == null ? List.of() : usersShare(users),
                 given.containsKey("mirror") ? mirror(given.get("mirror")) : 0,
-                false);
+                false,
+                "",
+                "");
     }
 
     private int mirror(Object given) {

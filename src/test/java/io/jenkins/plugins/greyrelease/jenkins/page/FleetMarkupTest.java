@@ -58,7 +58,8 @@ class FleetMarkupTest {
                 Optional.empty(),
                 clusters,
                 List.of(new PastRelease.UserAction(Views.START, Message.plain("paused by carol"))),
-                end);
+                end,
+                Optional.empty());
     }
 
     private static Surveys.CachedResult<FleetSnapshot> snapshot(FleetSnapshot fleet) {
@@ -91,7 +92,8 @@ class FleetMarkupTest {
                 Optional.of(details),
                 Map.of("gd9-a", Stage.NEW),
                 List.of(),
-                Optional.of(new PastRelease.End(Views.START, "released", Message.NONE)));
+                Optional.of(new PastRelease.End(Views.START, "released", Message.NONE)),
+                Optional.empty());
         FleetSnapshot history = new FleetSnapshot(List.of(), List.of(rollback), List.of(), Map.of());
 
         assertThat(new FleetMarkup(Views.ENGLISH).html(snapshot(history)))

@@ -72,10 +72,10 @@ final class Run implements RunCallbacks {
         batch = EnclosingBatch.of(environment);
         return judge.apply(label).thenApply(verdict -> {
             if (verdict.good()) {
-                rig.invariants.permit(
-                        environment.get("GREY_CLUSTER"),
-                        environment.get("GREY_APP"),
-                        Integer.parseInt(environment.get("GREY_BATCH")) + 1);
+                for (String app : environment.get("GREY_APP").split(" ")) {
+                    rig.invariants.permit(
+                            environment.get("GREY_CLUSTER"), app, Integer.parseInt(environment.get("GREY_BATCH")) + 1);
+                }
             }
             return verdict;
         });

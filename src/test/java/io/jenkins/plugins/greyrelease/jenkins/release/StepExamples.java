@@ -18,6 +18,8 @@ final class StepExamples {
             "canaryBatch: {" + APP + ", batches: [rest], patch: {spec: {template: {metadata: {annotations: {a: b}}}}}}",
             "canaryBatch: {" + APP + ", batches: [rest], patch: {capacityAdvice: {apply: NS/cart, clusters: [north]}}}",
             "blueGreen: {" + APP + ", " + IMAGE + ", hold: 1m}",
+            "releaseGroup: {name: checkout, namespace: NS, clusters: [CLUSTER], batches: [1, rest], stages: [[{app: cart, "
+                    + IMAGE + "}]]}",
             "rollback: {" + APP + "}",
             "hpaPolicy: {" + APP + ", min: 3, max: 6, cpu: 60%}",
             "pdbGuard: {namespace: NS, clusters: [CLUSTER], fix: true}",

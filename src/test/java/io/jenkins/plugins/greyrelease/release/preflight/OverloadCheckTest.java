@@ -67,7 +67,7 @@ class OverloadCheckTest {
     @Test
     void aShareOfUsersCountsLikeAWeight() {
         TrafficPolicy users = new TrafficPolicy(
-                true, List.of(), List.of(), List.of(), "cookie uid", false, false, List.of(50, 100), 0, false);
+                true, List.of(), List.of(), List.of(), "cookie uid", false, false, List.of(50, 100), 0, false, "", "");
         assertThat(OverloadCheck.warnings(users, plan(Spread.SEQUENCE, 1, 15)))
                 .singleElement()
                 .asString()

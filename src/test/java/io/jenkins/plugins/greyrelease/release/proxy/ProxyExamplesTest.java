@@ -303,7 +303,9 @@ class ProxyExamplesTest {
                 true,
                 List.of(percent),
                 0,
-                false);
+                false,
+                "",
+                "");
         ConfigMap map = new ConfigMapBuilder()
                 .withNewMetadata()
                 .withName("edge-rules")

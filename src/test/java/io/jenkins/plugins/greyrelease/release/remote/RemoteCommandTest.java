@@ -178,7 +178,8 @@ class RemoteCommandTest {
                 seen.rollsBack(),
                 seen.paused(),
                 seen.request(),
-                false);
+                false,
+                seen.group());
         rig.ports.get("gd9-a").down();
         RemoteCommand.Request request = new RemoteCommand.Request(Command.PAUSE, "alice", List.of());
         CompletableFuture<Result> result =

@@ -74,7 +74,9 @@ class ConnectionRulesTest {
                 false,
                 List.of(),
                 5,
-                false));
+                false,
+                "",
+                ""));
         assertThat(rules("http")).containsExactly("cart-canary", "cart-stable=900 cart-canary=100");
         assertThat(rules("tcp")).containsExactly("cart-stable=900 cart-canary=100");
         assertThat(shop.logged("follow only the weights, and ignore 'match' and 'mirror'"))

@@ -255,7 +255,9 @@ class IngressReleaseTest {
                         false,
                         List.of(10, 100),
                         5,
-                        false)))
+                        false,
+                        "",
+                        "")))
                 .contains("Ingress/shop cannot be used with 'users'", "Ingress/shop cannot be used with 'mirror'");
     }
 

@@ -103,7 +103,7 @@ final class IngressRig {
     }
 
     static TrafficPolicy traffic(List<String> routes, List<Integer> weights, String... match) {
-        return new TrafficPolicy(true, routes, weights, List.of(match), "", false, false, List.of(), 0, false);
+        return new TrafficPolicy(true, routes, weights, List.of(match), "", false, false, List.of(), 0, false, "", "");
     }
 
     private static GenericKubernetesResource object(Kind<?> kind, String metadata, String spec) {

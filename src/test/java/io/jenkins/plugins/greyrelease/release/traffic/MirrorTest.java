@@ -28,7 +28,18 @@ class MirrorTest {
 
     private Release started(int mirror, String... match) {
         TrafficPolicy traffic = new TrafficPolicy(
-                true, List.of(), List.of(0, 500, 1000), List.of(match), "", false, false, List.of(), mirror, false);
+                true,
+                List.of(),
+                List.of(0, 500, 1000),
+                List.of(match),
+                "",
+                false,
+                false,
+                List.of(),
+                mirror,
+                false,
+                "",
+                "");
         return rig.start(rig.specs("cart", Rig.pods(1), Rig.pods(1), Rig.rest())
                 .traffic(traffic)
                 .build());

@@ -145,8 +145,8 @@ class NeighboursTest {
                         .addToData(ProxyRules.KEY, "{\"cart\": {\"endpoints\": [\"cart-v1:80\"]}}")
                         .build());
         List<String> routes = List.of("VirtualService/cart", "ConfigMap/edge");
-        TrafficRig.Checking release = shop.untilCheck(
-                new TrafficPolicy(true, routes, List.of(100, 1000), List.of(), "", false, false, List.of(), 0, false));
+        TrafficRig.Checking release = shop.untilCheck(new TrafficPolicy(
+                true, routes, List.of(100, 1000), List.of(), "", false, false, List.of(), 0, false, "", ""));
 
         JsonNode toBoth = TrafficRig.yaml("{match: [{uri: {prefix: /all}}], route: [{destination: {host: cart}}]}");
         shop.edit(Kind.VIRTUAL_SERVICE, "cart", route -> route.withArray("/spec/http")

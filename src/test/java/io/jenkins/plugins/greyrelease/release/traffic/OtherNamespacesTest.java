@@ -53,7 +53,9 @@ class OtherNamespacesTest {
             false,
             List.of(),
             0,
-            false);
+            false,
+            "",
+            "");
 
     private final TrafficRig shop = new TrafficRig();
     private final Rig rig = shop.rig;

@@ -68,7 +68,7 @@ class ProxyReleaseTest {
 
     private ReleaseSpec spec(String... routes) {
         TrafficPolicy policy = new TrafficPolicy(
-                true, List.of(routes), List.of(5, 200, 1000), List.of(), "", false, false, List.of(), 0, false);
+                true, List.of(routes), List.of(5, 200, 1000), List.of(), "", false, false, List.of(), 0, false, "", "");
         return rig.specs("cart", Rig.pods(1), Rig.pods(4), Rig.rest())
                 .traffic(policy)
                 .build();
@@ -175,7 +175,18 @@ class ProxyReleaseTest {
 
     private ReleaseSpec hashed(String... routes) {
         TrafficPolicy policy = new TrafficPolicy(
-                true, List.of(routes), List.of(), List.of(), "cookie mail", false, true, List.of(1, 25, 100), 0, false);
+                true,
+                List.of(routes),
+                List.of(),
+                List.of(),
+                "cookie mail",
+                false,
+                true,
+                List.of(1, 25, 100),
+                0,
+                false,
+                "",
+                "");
         return rig.specs("cart", Rig.pods(1), Rig.pods(4), Rig.rest())
                 .traffic(policy)
                 .build();

@@ -69,7 +69,18 @@ class ProxyRulesTest {
     @Test
     void matchesAndUsersAreWrittenAsProxiesNeedThem() {
         TrafficPolicy policy = new TrafficPolicy(
-                true, List.of(), List.of(), List.of("cookie beta: 1"), "body uid", false, false, List.of(7), 0, false);
+                true,
+                List.of(),
+                List.of(),
+                List.of("cookie beta: 1"),
+                "body uid",
+                false,
+                false,
+                List.of(7),
+                0,
+                false,
+                "",
+                "");
         assertThat(divided("{\"cart\":{\"endpoints\":[\"cart:80\"]}}", Division.of(1000, policy, 1)))
                 .contains("\"share\":100,\"match\":[{\"in\":\"cookie\",\"name\":\"beta\",\"value\":\"1\"}],"
                         + "\"users\":{\"in\":\"body\",\"name\":\"uid\",\"base\":10,\"below\":7}}");
@@ -82,7 +93,7 @@ class ProxyRulesTest {
     @Test
     void textIdsAreWrittenWithACrc32Threshold() {
         TrafficPolicy policy = new TrafficPolicy(
-                true, List.of(), List.of(), List.of(), "cookie mail", false, true, List.of(25, 100), 0, false);
+                true, List.of(), List.of(), List.of(), "cookie mail", false, true, List.of(25, 100), 0, false, "", "");
         String rules = "{\"cart\":{\"endpoints\":[\"cart:80\"]}}";
         String users = "\"users\":{\"in\":\"cookie\",\"name\":\"mail\",\"base\":10,\"below\":0,\"crc32Below\":";
         assertThat(divided(rules, Division.of(0, policy, 0))).contains(users + "0}");

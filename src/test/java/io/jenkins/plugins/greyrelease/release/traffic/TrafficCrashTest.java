@@ -56,7 +56,9 @@ class TrafficCrashTest {
                 false,
                 List.of(10, 100),
                 5,
-                false);
+                false,
+                "",
+                "");
         assertRecoversFromCrashes(rejected, moment, all, "gd9-b");
     }
 

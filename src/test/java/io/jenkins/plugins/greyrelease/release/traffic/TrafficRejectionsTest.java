@@ -48,7 +48,7 @@ class TrafficRejectionsTest {
                 "{route: [{destination: {host: cart}, weight: 50}, {destination: {host: search}, weight: 50}]}");
 
         assertThat(shop.rejection(new TrafficPolicy(
-                        true, List.of(), List.of(), List.of(), "", false, false, List.of(), 5, false)))
+                        true, List.of(), List.of(), List.of(), "", false, false, List.of(), 5, false, "", "")))
                 .contains(
                         "also routes to service/search, and 'mirror' would also send this app copies of the requests for those backends");
     }
@@ -59,8 +59,8 @@ class TrafficRejectionsTest {
         shop.route("search", TrafficRig.rule("/search", "search"));
         List<String> both = List.of("HTTPRoute/cart", "HTTPRoute/search");
 
-        assertThat(shop.rejection(
-                        new TrafficPolicy(true, both, List.of(), List.of(), "", false, false, List.of(), 0, false)))
+        assertThat(shop.rejection(new TrafficPolicy(
+                        true, both, List.of(), List.of(), "", false, false, List.of(), 0, false, "", "")))
                 .contains("route HTTPRoute/search sends no requests to a Service of the app");
     }
 

@@ -131,7 +131,18 @@ class TrafficReleaseTest {
     void aShareOfUsersIsOnTheNewVersionAndOthersAreNot() {
         GenericKubernetesResource before = gateway.route(PLAIN);
         TrafficPolicy users = new TrafficPolicy(
-                true, List.of(), List.of(), List.of(), "cookie uid", false, false, List.of(1, 10, 50), 0, false);
+                true,
+                List.of(),
+                List.of(),
+                List.of(),
+                "cookie uid",
+                false,
+                false,
+                List.of(1, 10, 50),
+                0,
+                false,
+                "",
+                "");
         Release release = rig.start(spec(users));
         rig.until(() -> rig.checks.size() == 3);
         ArrayNode rules = Route.of(gateway.route()).rules();
@@ -252,7 +263,9 @@ class TrafficReleaseTest {
                 false,
                 List.of(1, 10, 50),
                 0,
-                false))));
+                false,
+                "",
+                ""))));
         assertThat(result.outcome()).isEqualTo(Outcome.REFUSED);
         assertThat(result.reason()).contains("Use a header or a cookie in 'match', or remove 'users'");
     }

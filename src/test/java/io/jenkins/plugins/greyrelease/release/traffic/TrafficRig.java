@@ -150,13 +150,13 @@ public final class TrafficRig {
     /** Like {@link #weights}, but only for the given routes. */
     public static TrafficPolicy through(String... routes) {
         return new TrafficPolicy(
-                true, List.of(routes), List.of(100, 1000), List.of(), "", false, false, List.of(), 0, false);
+                true, List.of(routes), List.of(100, 1000), List.of(), "", false, false, List.of(), 0, false, "", "");
     }
 
     /** A policy that puts 10 % of users on the new version in the first of two batches. */
     public static TrafficPolicy users() {
         return new TrafficPolicy(
-                true, List.of(), List.of(), List.of(), "cookie uid", false, false, List.of(10, 100), 0, false);
+                true, List.of(), List.of(), List.of(), "cookie uid", false, false, List.of(10, 100), 0, false, "", "");
     }
 
     public static TrafficPolicy blueGreen(String... match) {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class BatchTrafficTest {
     private static final TrafficPolicy USERS = new TrafficPolicy(
-            true, List.of(), List.of(), List.of(), "cookie uid", false, false, List.of(50, 100), 0, false);
+            true, List.of(), List.of(), List.of(), "cookie uid", false, false, List.of(50, 100), 0, false, "", "");
 
     @Test
     void aShareOfUsersCountsAsLoad() {

@@ -55,7 +55,8 @@ record GatewayApiReader(String kind, String namespace, String name, String appNa
         for (JsonNode ref : json.path("backendRefs")) {
             int weight = ref.path("weight").asInt(1);
             if (weight > 0) {
-                ObjectNode settings = RouteFields.without(ref, "group", "kind", "namespace", "name", "port", "weight");
+                JsonNode settings = RouteFields.withoutLane(
+                        RouteFields.without(ref, "group", "kind", "namespace", "name", "port", "weight"));
                 destinations.add(
                         new Rule.Destination(service(ref), "", ref.path("port").asInt(), weight / total, settings));
             }

@@ -75,7 +75,7 @@ record IstioReader(String namespace, String name, String appNamespace) {
                         destination.path("subset").asText(),
                         destination.path("port").path("number").asInt(),
                         route.size() == 1 ? 1 : weight / total,
-                        RouteFields.without(each, "destination", "weight")));
+                        RouteFields.withoutLane(RouteFields.without(each, "destination", "weight"))));
             }
         }
         JsonNode settings = RouteFields.without(json, "name", "match", "route");

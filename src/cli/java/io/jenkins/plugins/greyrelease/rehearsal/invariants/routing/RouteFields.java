@@ -1,6 +1,7 @@
 package io.jenkins.plugins.greyrelease.rehearsal.invariants.routing;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
@@ -52,5 +53,38 @@ public final class RouteFields {
     /** Ranks an exact host name above any wildcard, and a longer wildcard above a shorter one. */
     static int hostRank(String host) {
         return host.startsWith("*") ? host.length() : Integer.MAX_VALUE;
+    }
+
+    /**
+     * Returns the settings of a backend without changes to the lane header, which a release group may set and remove.
+     * Containers that held nothing else are left out too.
+     */
+    static JsonNode withoutLane(JsonNode settings) {
+        if (settings.isArray()) {
+            ArrayNode items = JsonNodeFactory.instance.arrayNode();
+            for (JsonNode item : settings) {
+                JsonNode rest = withoutLane(item);
+                boolean isEmptyFilter = !rest.equals(item) && rest.size() == 1 && rest.has("type");
+                if (!isLane(item.path("name").asText(item.asText())) && !isEmptyFilter) {
+                    items.add(rest);
+                }
+            }
+            return items;
+        }
+        if (!settings.isObject()) {
+            return settings;
+        }
+        ObjectNode fields = JsonNodeFactory.instance.objectNode();
+        settings.properties().forEach(field -> {
+            JsonNode rest = withoutLane(field.getValue());
+            if (!isLane(field.getKey()) && (!rest.isEmpty() || rest.equals(field.getValue()))) {
+                fields.set(field.getKey(), rest);
+            }
+        });
+        return fields;
+    }
+
+    private static boolean isLane(String header) {
+        return header.equalsIgnoreCase("X-Grey-Lane");
     }
 }

@@ -1,0 +1,16 @@
+package io.jenkins.plugins.greyrelease.release.fleet;
+
+import io.jenkins.plugins.greyrelease.release.Release;
+
+/** What a member's release leaves to its group. All calls are made on the group's executor. */
+interface GroupControl {
+
+    /** Called when the member's state has changed. The group then decides for all members. */
+    void changed();
+
+    /** Called when another release has locked the member. */
+    void onConflict(String description);
+
+    /** Executes a command for all members. See {@link ReleaseCommands#execute}. */
+    String execute(Release.Command command, String by);
+}
