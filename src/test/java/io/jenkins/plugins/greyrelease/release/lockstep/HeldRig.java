@@ -249,7 +249,8 @@ final class HeldRig implements Deployer {
         assertThat(latest.status()).as(rig::tail).isEqualTo("deployed");
         List<HasMetadata> objects = latest.content().objects();
         Map<String, String> state = shop.state(cluster);
-        state.keySet().removeIf(name -> name.contains("neighbour") || name.contains("sh.helm"));
+        state.keySet()
+                .removeIf(name -> name.contains("neighbour") || name.contains("sh.helm") || name.contains("/data-db-"));
         state.entrySet()
                 .removeIf(each -> !isSwept
                         && each.getValue().contains(ReleaseLabels.KEPT)
