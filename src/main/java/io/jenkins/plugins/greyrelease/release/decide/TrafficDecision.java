@@ -26,6 +26,8 @@ import io.jenkins.plugins.greyrelease.release.traffic.VersionNames;
 import io.jenkins.plugins.greyrelease.release.traffic.VersionServices;
 import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -400,8 +402,25 @@ final class TrafficDecision {
         return services.lagging(pinned())
                 .or(() -> services.laggingStable(appRoutes.needingStableEndpoints(routes)))
                 .map(service -> GatewayWait.endpoints(view, service))
-                .or(() -> new GatewayWait(view, routes, switched)
-                        .next(shares.removesPods() && policy.isApart() || shares.marksAll()));
+                .or(() -> new GatewayWait(view, routes, switched).next(shares.removesPods() && policy.isApart()))
+                .or(this::awaitLaneRequests);
+    }
+
+    /**
+     * Lets the requests in flight at the entry of a lane finish. The time starts when the last gateway pod has applied
+     * the route, because a slow gateway would otherwise use it up.
+     */
+    private Optional<RolloutAction> awaitLaneRequests() {
+        Duration appliedAt = Collections.max(List.of(appRoutes.since(), appRoutes.reportedAt()));
+        return routes.stream()
+                .filter(route -> shares.drainsLane())
+                .map(route -> appliedAt
+                        .plus(route.followedWithin())
+                        .minus(view.snapshot().now()))
+                .max(Comparator.naturalOrder())
+                .filter(left -> left.compareTo(Duration.ZERO) > 0)
+                .map(left ->
+                        new Wait("the requests in flight to " + view.settings().app() + " to finish", left));
     }
 
     private static <T extends HasMetadata> RolloutAction write(

@@ -44,11 +44,26 @@ record TrafficShares(RolloutView view, RolloutView.RequestedPods after) {
      * Whether the entry of a lane must mark all requests. The other members lose their old pods next, so the requests
      * that are still unmarked must finish first.
      */
-    boolean marksAll() {
+    private boolean marksAll() {
         return !view.settings().traffic().marksLane().isEmpty()
                 && view.goal() instanceof RolloutGoal.Grow grow
                 && grow.passed()
                 && grow.check().share().equals(OptionalInt.of(TrafficPolicy.ALL));
+    }
+
+    /**
+     * Whether the entry of a lane must wait for its requests in flight. Each request keeps the mark that it got on
+     * arrival, and the other members are about to start or stop obeying that mark.
+     */
+    boolean drainsLane() {
+        return !view.settings().traffic().marksLane().isEmpty() && (removesPods() || marksAll() || clearsMarks());
+    }
+
+    /** Whether the entry is ready for the other members to start. Until then, a client could set the mark itself. */
+    private boolean clearsMarks() {
+        return view.goal() instanceof RolloutGoal.Grow grow
+                && view.newPods().available() >= grow.canary()
+                && (grow.canary() == 0 || view.settings().revert());
     }
 
     /**

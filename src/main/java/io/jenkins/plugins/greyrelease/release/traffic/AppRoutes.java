@@ -24,13 +24,15 @@ import java.util.stream.Stream;
  *     {@link RouteProbe}). The value is an empty string for a pod that has not reported a version
  * @param since the monotonic time at which this process last observed a change to {@link #state}
  * @param preparedAt the monotonic time at which this process last observed a change to {@link #preparation}
+ * @param reportedAt the monotonic time at which this process last observed a change to {@code reportedEpochs}
  */
 public record AppRoutes(
         TrafficObjects objects,
         AppServices services,
         Map<String, List<String>> reportedEpochs,
         Duration since,
-        Duration preparedAt) {
+        Duration preparedAt,
+        Duration reportedAt) {
     /** The empty instance, which is used for a release that does not change routes. */
     public static final AppRoutes NONE =
             of(TrafficObjects.NONE, new AppServices("", List.of(), Map.of(), Map.of()), Map.of());
@@ -39,14 +41,14 @@ public record AppRoutes(
         reportedEpochs = Map.copyOf(reportedEpochs);
     }
 
-    /** Creates an instance in which {@code since} and {@code preparedAt} are zero. */
+    /** Creates an instance in which all times are zero. */
     public static AppRoutes of(TrafficObjects objects, AppServices services, Map<String, List<String>> reportedEpochs) {
-        return new AppRoutes(objects, services, reportedEpochs, Duration.ZERO, Duration.ZERO);
+        return new AppRoutes(objects, services, reportedEpochs, Duration.ZERO, Duration.ZERO, Duration.ZERO);
     }
 
-    /** Returns a copy with new values for {@code since} and {@code preparedAt}. */
-    public AppRoutes changedAt(Duration routed, Duration prepared) {
-        return new AppRoutes(objects, services, reportedEpochs, routed, prepared);
+    /** Returns a copy with new values for {@code since}, {@code preparedAt} and {@code reportedAt}. */
+    public AppRoutes changedAt(Duration routed, Duration prepared, Duration reported) {
+        return new AppRoutes(objects, services, reportedEpochs, routed, prepared, reported);
     }
 
     /**
