@@ -87,8 +87,14 @@ public sealed interface RolloutGoal {
      *
      * @param all whether the whole release rolls back
      * @param keepsLock see {@link RolloutGoal#keepsLock}
+     * @param guardsLane whether the entry of a traffic lane must keep removing the lane header afterwards, because
+     *     other members still obey that header
      */
-    record Back(boolean all, boolean keepsLock) implements RolloutGoal {
+    record Back(boolean all, boolean keepsLock, boolean guardsLane) implements RolloutGoal {
+        public Back(boolean all, boolean keepsLock) {
+            this(all, keepsLock, false);
+        }
+
         public Back(boolean all) {
             this(all, false);
         }

@@ -41,7 +41,7 @@ record GroupRollback(GroupState state, GroupGoals goals) {
     }
 
     /** Returns the goal of a member whose turn has not come, or has passed. */
-    private static Optional<RolloutGoal> waiting(MemberCluster member) {
+    private Optional<RolloutGoal> waiting(MemberCluster member) {
         if (member.isAt(Stage.NEW, Stage.CLAIMED)) {
             return Optional.of(new RolloutGoal.Claim());
         }
@@ -49,9 +49,17 @@ record GroupRollback(GroupState state, GroupGoals goals) {
             return Optional.of(new RolloutGoal.Promote(true));
         }
         boolean isOnlyLocked = member.progress().exposed() && !member.hasStarted();
-        return member.isAt(Stage.BACK) || isOnlyLocked
-                ? Optional.of(new RolloutGoal.Back(true, true))
-                : Optional.empty();
+        return member.isAt(Stage.BACK) || isOnlyLocked ? Optional.of(back(member)) : Optional.empty();
+    }
+
+    private RolloutGoal back(MemberCluster member) {
+        boolean guardsLane = member.isEntry()
+                && state.stages().stream()
+                        .filter(stage -> stage.contains(member))
+                        .flatMap(List::stream)
+                        .anyMatch(each ->
+                                each.cluster().equals(member.cluster()) && !each.isEntry() && !each.isReturned());
+        return new RolloutGoal.Back(true, true, guardsLane);
     }
 
     /**
@@ -81,7 +89,7 @@ record GroupRollback(GroupState state, GroupGoals goals) {
                 .isPresent();
         for (MemberCluster each : members) {
             if (each.progress().exposed() && (!awaitsEntry || each.isEntry() || each.isPromoting())) {
-                goals.set(each, new RolloutGoal.Back(true, true));
+                goals.set(each, back(each));
             }
         }
         revert(members, lane.filter(each -> !isBlocked && isWhole(each)));

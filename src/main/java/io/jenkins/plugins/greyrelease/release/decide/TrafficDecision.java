@@ -8,6 +8,7 @@ import io.jenkins.plugins.greyrelease.release.action.RolloutAction;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction.End;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction.Reached;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction.Wait;
+import io.jenkins.plugins.greyrelease.release.action.RolloutGoal;
 import io.jenkins.plugins.greyrelease.release.snapshot.RolloutView;
 import io.jenkins.plugins.greyrelease.release.state.FinishStep;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
@@ -126,7 +127,7 @@ final class TrafficDecision {
         // might not select those pods, so restore the original routes.
         // A member of a group can stay locked for hours, in which its owner might replace its pods.
         boolean isKept = decided instanceof Reached kept && kept.end() == End.KEPT;
-        if (unlocks(decided) || isKept || view.step() == FinishStep.ROLL) {
+        if (unlocks(decided) || isKept || endsLane(decided) || view.step() == FinishStep.ROLL) {
             return restore();
         }
         Optional<RolloutAction> urgent =
@@ -150,6 +151,17 @@ final class TrafficDecision {
         return shares.removesPods() || isReached
                 ? advance(shares.forward(currentShares().anyMatch(share -> share == TrafficPolicy.ALL)))
                 : Optional.empty();
+    }
+
+    /**
+     * Whether the entry of a lane has rolled back and must stop changing the lane header. The lane of an earlier stage
+     * rolls back next, and its requests can pass through this app.
+     */
+    private boolean endsLane(RolloutAction decided) {
+        return !policy.marksLane().isEmpty()
+                && decided instanceof Reached reached
+                && reached.end() == End.RETURNED
+                && !(view.goal() instanceof RolloutGoal.Back back && back.guardsLane());
     }
 
     /** Keeps requests away from old pods that a slow controller might still delete. */

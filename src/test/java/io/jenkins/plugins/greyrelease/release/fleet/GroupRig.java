@@ -86,8 +86,8 @@ public final class GroupRig {
     public GroupRig watchLane() {
         rig.servers
                 .values()
-                .forEach(server ->
-                        stages.forEach(stage -> server.observe(new LaneInvariant(server, stage, violations::add))));
+                .forEach(server -> server.observe(
+                        new LaneInvariant(server, rig.time, stages, LaneInvariant.Delays.UNPROBED, violations::add)));
         return this;
     }
 
