@@ -11,6 +11,7 @@ import io.jenkins.plugins.greyrelease.release.ReleaseResult.Outcome;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.state.CommandResponse;
 import io.jenkins.plugins.greyrelease.release.state.GroupDetails;
+import io.jenkins.plugins.greyrelease.release.state.LaneDetails;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseRecord;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseStartDetails;
 import io.jenkins.plugins.greyrelease.release.version.RolledBackVersion;
@@ -188,7 +189,12 @@ final class EventPublisher {
             GroupDetails group = new GroupDetails(layout.groupId(release, spec.app()), layout);
             ReleaseEvent event = new ReleaseEvent(
                     scheduler.now(), Kind.STARTED, Optional.of(cluster), 0, "locked by " + group.describe());
-            records.get(cluster).note(release, event, GroupDetails.KEY, Optional.of(group.json()));
+            records.get(cluster)
+                    .note(
+                            release,
+                            event,
+                            GroupDetails.KEY,
+                            Optional.of(LaneDetails.added(group.json(), spec.traffic())));
         });
     }
 

@@ -15,6 +15,7 @@ import io.jenkins.plugins.greyrelease.release.Releases.IfBusy;
 import io.jenkins.plugins.greyrelease.release.RollbackTarget;
 import io.jenkins.plugins.greyrelease.release.state.AppRecord;
 import io.jenkins.plugins.greyrelease.release.state.KubeCalls;
+import io.jenkins.plugins.greyrelease.release.state.LaneDetails;
 import io.jenkins.plugins.greyrelease.release.state.PlanBinding;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseSpecJson;
@@ -327,8 +328,17 @@ final class ReleaseUndo {
                     .flatMap(each -> each.request().stream())
                     .filter(stored -> stored.memberOf().equals(Optional.of(undo)) && stored.isRollback())
                     .findFirst()
-                    .or(() -> member(requested, histories));
+                    .or(() -> member(requested, histories).map(spec -> withLane(spec, histories, undo)));
         });
+    }
+
+    /** Without the group's traffic lane, requests would mix versions while the members roll back. */
+    private ReleaseSpec withLane(ReleaseSpec spec, List<ClusterHistory> histories, GroupLayout undo) {
+        return histories.stream()
+                .flatMap(each -> LaneDetails.forRollback(each.record().of(ids.get(0)), undo.name()).stream())
+                .findFirst()
+                .map(lane -> spec.with(lane, spec.workload()))
+                .orElse(spec);
     }
 
     private Optional<ReleaseSpec> member(ReleaseSpec requested, List<ClusterHistory> histories) {
