@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Finds the problems within one route that prevent the requested traffic split. Each message includes a fix. */
 final class RuleProblems {
@@ -73,9 +74,9 @@ final class RuleProblems {
                     "cannot be the entry of a traffic lane, because Gateways do not report whether they can set a header for one"
                             + " backend of a GRPCRoute. List only the other routes in 'routes'");
         }
-        if (!division.mark().isEmpty() && route.requestRules().stream().anyMatch(RuleProblems::usesLaneHeader)) {
+        if (route.requestRules().stream().flatMap(this::reservedForLane).anyMatch(RuleProblems::usesLaneHeader)) {
             add("already uses the header " + TrafficPolicy.LANE_HEADER
-                    + " in a rule for this app. Remove it, because the release sets that header");
+                    + " in a rule for this app. Remove it, because that header is reserved for traffic lanes");
         }
         if (division.mirror() > 0 && isGrpc) {
             add("cannot be used with 'mirror', because Gateways do not report whether"
@@ -84,8 +85,18 @@ final class RuleProblems {
         }
     }
 
-    private static boolean usesLaneHeader(JsonNode rule) {
-        return rule.toString()
+    /**
+     * Returns the parts of a rule that must not use the lane header. Every release removes that header from the backend
+     * references when it restores the route.
+     */
+    private Stream<? extends JsonNode> reservedForLane(JsonNode rule) {
+        boolean isInLane = !division.mark().isEmpty()
+                || division.match().stream().anyMatch(match -> match.name().equals(TrafficPolicy.LANE_HEADER));
+        return isInLane ? Stream.of(rule) : route.appRefs(rule).stream();
+    }
+
+    private static boolean usesLaneHeader(JsonNode part) {
+        return part.toString()
                 .toLowerCase(Locale.ROOT)
                 .contains('"' + TrafficPolicy.LANE_HEADER.toLowerCase(Locale.ROOT) + '"');
     }
