@@ -52,7 +52,7 @@ start_cluster() {
   testbed apply real-1 "$root/testbed/traffic/apps"
 }
 
-# write_traefik_command NAME OPTION: writes the command of a pod that runs Traefik with the given provider
+# write_traefik_command NAME OPTIONS [PORT]: writes the command of a pod that runs Traefik with the given provider
 write_traefik_command() {
   # Without a configured certificate, Traefik generates one on every route change, which takes seconds on a busy machine
   printf 'tls: {stores: {default: {defaultCertificate: {certFile: "%s", keyFile: "%s"}}}}\n' \
@@ -60,7 +60,7 @@ write_traefik_command() {
   cat >"$work/bin/$1" <<END
 #!/bin/sh
 export KUBECONFIG='$kubeconfig'
-exec traefik --entryPoints.web.address=:8000 $2 --providers.file.filename='$work/tls.yaml' \\
+exec traefik --entryPoints.web.address=:${3:-8000} $2 --providers.file.filename='$work/tls.yaml' \\
   --global.checkNewVersion=false --global.sendAnonymousUsage=false >>'$work/$1.log' 2>&1
 END
   chmod +x "$work/bin/$1"

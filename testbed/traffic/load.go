@@ -2,9 +2,11 @@ package main
 
 import (
 	"encoding/json"
+	"errors"
 	"flag"
 	"fmt"
 	"io"
+	"math/rand/v2"
 	"net/http"
 	"net/http/httptrace"
 	"os"
@@ -35,15 +37,17 @@ type tally struct {
 	Moved map[string]int
 	// Failed counts failures by second and error
 	Failed map[string]int
-	left   int
-	open   int
-	done   chan struct{}
+	// Mixed counts the responses that contain several versions, by second and response
+	Mixed map[string]int
+	left  int
+	open  int
+	done  chan struct{}
 }
 
 func newTally(requests int) *tally {
 	return &tally{
 		With: map[string]int{}, Without: map[string]int{}, Moved: map[string]int{}, Failed: map[string]int{},
-		left: requests, done: make(chan struct{}),
+		Mixed: map[string]int{}, left: requests, done: make(chan struct{}),
 	}
 }
 
@@ -61,6 +65,8 @@ type loader struct {
 	// resend allows a request to be sent again if the gateway has closed its keep-alive connection. resent counts these
 	resend bool
 	resent atomic.Int64
+	// lane specifies that the requests pass through several apps, which must all have the same version
+	lane bool
 }
 
 func load(args []string) error {
@@ -74,6 +80,7 @@ func load(args []string) error {
 	app := flags.String("app", "", "if set, a response from an image with another name counts as a failure")
 	control := flags.String("control", "127.0.0.1:8001", "where 'measure' asks")
 	resend := flags.Bool("resend", false, "send a request again if the gateway closes a keep-alive connection without a response")
+	lane := flags.Bool("lane", false, "fail if the apps that serve one request have different versions")
 	_ = flags.Parse(args)
 	all := newTally(*most)
 	l := &loader{
@@ -83,7 +90,7 @@ func load(args []string) error {
 			// Do not follow redirects, because they do not come from a pod
 			CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 		},
-		url: *url, header: *header, idsIn: *idsIn, app: *app, resend: *resend,
+		url: *url, header: *header, idsIn: *idsIn, app: *app, resend: *resend, lane: *lane,
 		tallies: map[*tally]bool{all: true}, users: make([]string, *users),
 	}
 	failed := make(chan error, 1)
@@ -118,6 +125,10 @@ func load(args []string) error {
 	}
 	close(due)
 	senders.Wait()
+	if l.lane {
+		fmt.Printf("%d requests in total, %d failed, %d mixed versions\n", sent, sum(all.Failed), sum(all.Mixed))
+		return errors.Join(all.failure(), listed("mixed versions", all.Mixed))
+	}
 	fmt.Printf("%d requests in total, %d failed\n", sent, sum(all.Failed))
 	if resent := l.resent.Load(); resent > 0 {
 		fmt.Printf("%d times a request was sent again, because the gateway had closed a keep-alive connection\n", resent)
@@ -133,15 +144,20 @@ func load(args []string) error {
 
 // failure returns an error that lists the failed requests and their times.
 func (t *tally) failure() error {
-	if len(t.Failed) == 0 {
+	return listed("failed", t.Failed)
+}
+
+// listed returns an error that lists the requests with a problem, or nil if there are none.
+func listed(problem string, requests map[string]int) error {
+	if len(requests) == 0 {
 		return nil
 	}
 	var lines []string
-	for what, times := range t.Failed {
+	for what, times := range requests {
 		lines = append(lines, fmt.Sprintf("%s (%d times)", what, times))
 	}
 	slices.Sort(lines)
-	return fmt.Errorf("%d requests failed:\n  %s", sum(t.Failed), strings.Join(lines, "\n  "))
+	return fmt.Errorf("%d requests %s:\n  %s", sum(requests), problem, strings.Join(lines, "\n  "))
 }
 
 func sum(counts map[string]int) int {
@@ -155,6 +171,10 @@ func sum(counts map[string]int) int {
 func (l *loader) send(number int) {
 	counting := l.begin()
 	with := l.header != "" && number%2 == 1
+	if l.lane {
+		// A gateway that picks backends in turn could otherwise send all requests with the header to one version
+		with = l.header != "" && rand.IntN(2) == 1
+	}
 	user, body := -1, strconv.Itoa(number)
 	if len(l.users) > 0 {
 		user = number % len(l.users)
@@ -174,6 +194,9 @@ func (l *loader) send(number int) {
 	}
 	if user >= 0 && l.idsIn == "header" {
 		request.Header.Set(userHeader, id)
+	}
+	if l.lane && number%slowEvery == 0 {
+		request.Header.Set(slowHeader, "yes")
 	}
 	if l.resend {
 		request = l.resendable(request)
@@ -244,6 +267,9 @@ func (l *loader) end(counting []*tally, with bool, user int, image, failure stri
 			each.With[image]++
 		default:
 			each.Without[image]++
+		}
+		if l.lane && failure == "" && isMixed(image) {
+			each.Mixed[fmt.Sprintf("%s %s, forged header: %t", time.Now().Format(time.TimeOnly), image, with)]++
 		}
 		if moved != "" {
 			each.Moved[moved]++

@@ -9,7 +9,7 @@ import (
 
 const usage = `usage: traffic COMMAND --help
 
-  serve      respond with the image name, until a few seconds after SIGTERM
+  serve      respond with the image name and the response of another app, until a few seconds after SIGTERM
   load       send requests at a steady rate until terminated
   measure    count the next requests of 'load', and check the new version's share
 `

@@ -20,6 +20,7 @@ func measure(args []string) error {
 	image := flags.String("new", "", "image of the new version")
 	want := flags.Float64("want", 0, "expected percentage of requests without the header that reach the new version")
 	random := flags.Bool("random", false, "the gateway picks a version at random, so count more requests if needed")
+	forged := flags.Bool("forged", false, "the header must not affect which version a request reaches")
 	_ = flags.Parse(args)
 	if *random {
 		*requests = max(*requests, sampleSize(*want))
@@ -36,6 +37,9 @@ func measure(args []string) error {
 	var seen tally
 	if err := json.Unmarshal(body, &seen); err != nil {
 		return fmt.Errorf("%s: %w: %.200s", answer.Status, err, body)
+	}
+	if *forged {
+		return measureForged(seen, *image, *want)
 	}
 	share := percent(seen.Without, *image)
 	fmt.Printf("expected %.1f %%, measured %.2f %% of %d requests", *want, share, sum(seen.Without))
