@@ -89,7 +89,8 @@ class GroupCommandsTest {
                 .at("/releases/0/release")
                 .asText();
         assertThat(grey(ExitCodes.OK, "history shop/price")).contains("release " + id + " of group checkout");
-        grey(ExitCodes.OK, "rollback --app shop/price --release " + id);
+        assertThat(grey(ExitCodes.OK, "rollback --app shop/price --release " + id))
+                .contains("9 pods of cart:v1, stock:v1, price:v1");
 
         assertAllRun("v1");
         assertThat(grey(ExitCodes.OK, "history")).containsOnlyOnce("rollback completed in 2 clusters");

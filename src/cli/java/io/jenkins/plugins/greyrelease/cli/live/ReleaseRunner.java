@@ -205,7 +205,9 @@ public final class ReleaseRunner {
         // Omit the pod count if the release has not ended, because the old and the new version might both be serving
         // traffic.
         String pods = OPEN.contains(ended) ? "" : ", " + CountText.of((Integer) cluster.get("pods"), "pod");
-        String runs = "new".equals(ended) && !image.isBlank() ? " of " + ShortImageNames.shortened(List.of(image)) : "";
+        String runs = "new".equals(ended) && !image.isBlank()
+                ? " of " + ShortImageNames.shortened(List.of(image.split(", ")))
+                : "";
         return (isRollback && "new".equals(ended) ? "restored" : ended)
                 + pods
                 + runs

@@ -321,12 +321,14 @@ final class FleetTracker {
         RolloutProgress progress = state.progressOf(cluster);
         switch (reached.end()) {
             case BATCH -> {
-                boolean repeated = false;
+                boolean isSilent = false;
                 if (goal instanceof RolloutGoal.Grow grow) {
-                    repeated = !grow.check().labels().isEmpty();
+                    // The entry of a lane first reaches its batch without pods, to set its routes.
+                    isSilent = !grow.check().labels().isEmpty()
+                            || grow.canary() == 0 && spec.traffic().isInLane();
                     reachedGoals.put(cluster, grow);
                 }
-                if (!repeated) {
+                if (!isSilent) {
                     publisher.emit(Kind.BATCH_REACHED, cluster, batch(goal), reached.message());
                 }
                 state = state.with(rollout.reverts() ? progress.at(Stage.REGROWN) : progress.reached(batch(goal)));

@@ -114,7 +114,8 @@ final class ReleaseCommands {
                 new PauseReason(PauseReason.Cause.PERSON, by),
                 Message.of("release.paused-by", "paused by {0}", Message.actor(by)));
         boolean promoting = !isInPlace()
-                && tracker.state().progressByCluster().values().stream().anyMatch(s -> s.stage() == Stage.PROMOTING);
+                && tracker.state().progressByCluster().values().stream()
+                        .anyMatch(s -> s.stage() == Stage.PROMOTING && !tracker.isKept(s.cluster()));
         return name + " is paused, and stays paused even if this process exits. The app keeps its capacity"
                 + (promoting ? ", and the stable Deployment will finish adopting the new pods" : "")
                 + ". You can resume, promote or roll back the release";

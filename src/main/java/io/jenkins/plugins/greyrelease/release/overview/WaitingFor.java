@@ -102,9 +102,14 @@ final class WaitingFor {
                     .orElse("");
             return new Waiting(Reason.ROLLBACK, since(Kind.ROLLING_BACK), "rolling back" + reason);
         }
+        FinishStep step = FinishStep.of(Workloads.label(stable, ReleaseLabels.STEP));
+        if (step == FinishStep.DONE
+                && !Workloads.label(stable, ReleaseLabels.GROUP).isEmpty()) {
+            return new Waiting(
+                    Reason.TURN, Optional.empty(), "running the new version, and locked until the group ends");
+        }
         if (phase == ReleasePhase.PROMOTE) {
-            boolean started = !app.kind().updatesInPlace()
-                    && FinishStep.of(Workloads.label(stable, ReleaseLabels.STEP)) != FinishStep.NONE;
+            boolean started = !app.kind().updatesInPlace() && step != FinishStep.NONE;
             return started
                     ? new Waiting(
                             Reason.HANDOVER,

@@ -9,7 +9,10 @@ import io.jenkins.plugins.greyrelease.release.ReleaseResult.Outcome;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.Releases.IfBusy;
 import io.jenkins.plugins.greyrelease.release.Rig;
+import io.jenkins.plugins.greyrelease.release.overview.ClusterReading;
+import io.jenkins.plugins.greyrelease.release.overview.FleetWatch;
 import io.jenkins.plugins.greyrelease.release.overview.ReleaseHistory;
+import io.jenkins.plugins.greyrelease.release.overview.ReleaseOverview;
 import io.jenkins.plugins.greyrelease.simulator.fault.ControllerProcess;
 import java.util.List;
 import java.util.Optional;
@@ -110,6 +113,20 @@ class GroupReleaseTest {
                 .as(rig::tail)
                 .containsExactlyInAnyOrder(Outcome.RELEASED, Outcome.REFUSED);
         assertThat(group.isAnyLocked()).isFalse();
+    }
+
+    @Test
+    void theStatusOfAFinishedMemberSaysThatItWaitsForTheGroup() {
+        group.untilCheck(new ControllerProcess(), group.spec(), batch -> GroupRig.stage(batch) == 2);
+
+        FleetWatch watch = new FleetWatch(rig.fleet(new ControllerProcess()), Optional.empty(), rig.time);
+        CompletableFuture<List<ClusterReading>> readings = watch.once();
+        rig.until(readings::isDone);
+
+        assertThat(ReleaseOverview.of(readings.join(), rig.time.now()))
+                .map(each -> each.waiting().text())
+                .filteredOn(text -> text.contains("locked until the group ends"))
+                .hasSize(2);
     }
 
     @Test
