@@ -11,6 +11,6 @@ stage('Release') {
       stages: [
           [[app: 'inventory', image: "${registry}/inventory:2.0"], [app: 'pricing', image: "${registry}/pricing:2.0"]],
           [[app: 'cart', image: "${registry}/cart:2.0"]]]) {
-    metricGate(measure: '2m')
+    metricGate('errors')
   }
 }
