@@ -20,6 +20,9 @@ import java.util.stream.Stream;
 public record Role(
         String name, String file, List<String> steps, boolean clusterWide, List<RbacPermission> permissions) {
 
+    /** The namespace in which freezes are stored. */
+    public static final String FREEZE_NAMESPACE = "grey-freezes";
+
     /** The role for releases and rollbacks. */
     public static final Role RELEASE = new Role(
             "grey-release",
@@ -510,6 +513,30 @@ public record Role(
                     RbacPermission.to("list", Kind.EVENT, "to report why a build does not start"),
                     RbacPermission.to("list", Kind.RESOURCE_QUOTA, "to check the available quota")));
 
+    /** The role for obeying freezes, in their namespace. Without this role, a release logs a warning and continues. */
+    public static final Role FREEZES = new Role(
+            "grey-freezes",
+            "freezes.yaml",
+            List.of("freeze list"),
+            false,
+            List.of(RbacPermission.to("list", Kind.CONFIG_MAP, "to read the freezes")));
+
+    /** The role for setting and lifting freezes, in their namespace. Needed in addition to {@link #FREEZES}. */
+    public static final Role SET_FREEZES = new Role(
+            "grey-set-freezes",
+            "set-freezes.yaml",
+            List.of("freeze set", "freeze lift"),
+            false,
+            List.of(RbacPermission.toChange("freeze create patch", Kind.CONFIG_MAP, "to set and lift freezes")));
+
+    /** The role for overriding freezes, in their namespace. Needed in addition to {@link #FREEZES}. */
+    public static final Role OVERRIDE_FREEZES = new Role(
+            "grey-override-freezes",
+            "override-freezes.yaml",
+            List.of("freezeOverride", "freeze override"),
+            false,
+            List.of(RbacPermission.toChange("override create patch", Kind.CONFIG_MAP, "to override a freeze")));
+
     /** The role for the read-only commands. */
     public static final Role STATUS = new Role(
             "grey-status",
@@ -570,11 +597,22 @@ public record Role(
             AUTOSCALE,
             EVENTS,
             IMAGE_BUILDS,
+            FREEZES,
+            SET_FREEZES,
+            OVERRIDE_FREEZES,
             STATUS,
             READ_WORKLOADS);
 
     public Role {
         steps = List.copyOf(steps);
         permissions = List.copyOf(permissions);
+    }
+
+    /** Returns where the role is needed for apps in these namespaces. An empty string means all namespaces. */
+    public List<String> neededIn(List<String> namespaces) {
+        if (List.of(FREEZES, SET_FREEZES, OVERRIDE_FREEZES).contains(this)) {
+            return List.of(FREEZE_NAMESPACE);
+        }
+        return namespaces.isEmpty() || clusterWide ? List.of("") : namespaces;
     }
 }

@@ -275,7 +275,7 @@ public final class Rig implements ReleaseHooks {
         return start(spec, IfBusy.REFUSE);
     }
 
-    Release start(ReleaseSpec spec, IfBusy ifBusy) {
+    public Release start(ReleaseSpec spec, IfBusy ifBusy) {
         specs.put(spec.app(), spec);
         return process.start(spec, this, ifBusy);
     }

@@ -7,6 +7,7 @@ import io.jenkins.plugins.greyrelease.release.ReleaseEvent;
 import io.jenkins.plugins.greyrelease.release.ReleaseEvent.Kind;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.Releases.IfBusy;
+import io.jenkins.plugins.greyrelease.release.freeze.FreezeMessages;
 import io.jenkins.plugins.greyrelease.release.state.CommandResponse;
 import io.jenkins.plugins.greyrelease.runtime.CountText;
 import io.jenkins.plugins.greyrelease.runtime.LocalTimes;
@@ -129,7 +130,7 @@ public final class ReleaseRunner {
         aborted |= CommandResponse.executedCommand(event)
                 .filter(order -> order.command() == Release.Command.ABORT)
                 .isPresent();
-        if (event.kind() == Kind.PAUSED) {
+        if (event.kind() == Kind.PAUSED && !FreezeMessages.isWaiting(event.message())) {
             host.log("the release is paused. From another terminal, run 'grey resume',"
                     + " 'grey next', 'grey promote', 'grey rollback' or 'grey abort'. To"
                     + " exit and leave the release paused, press Ctrl-C");

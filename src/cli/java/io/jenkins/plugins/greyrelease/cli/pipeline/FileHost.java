@@ -28,6 +28,7 @@ import io.jenkins.plugins.greyrelease.release.ReleaseHooks;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.Releases;
 import io.jenkins.plugins.greyrelease.release.Releases.IfBusy;
+import io.jenkins.plugins.greyrelease.release.freeze.FreezeMessages;
 import io.jenkins.plugins.greyrelease.runtime.Ids;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import io.jenkins.plugins.greyrelease.runtime.SerialScheduler;
@@ -133,7 +134,7 @@ final class FileHost extends StepHost {
         if (event.kind() == ReleaseEvent.Kind.STARTED || event.kind() == ReleaseEvent.Kind.ATTACHED) {
             shared.startedReleases().markChanged();
         }
-        if (event.kind() == ReleaseEvent.Kind.PAUSED) {
+        if (event.kind() == ReleaseEvent.Kind.PAUSED && !FreezeMessages.isWaiting(event.message())) {
             log("the release is paused. From another terminal, run 'grey resume', 'grey"
                     + " next', 'grey promote', 'grey rollback' or 'grey abort' with --app " + StartedReleases.app(spec)
                     + ". To exit and leave the release paused, press Ctrl-C");

@@ -133,7 +133,7 @@ public record ClusterCheck(
         CompletableFuture<List<MissingPermissions>> all = CompletableFuture.completedFuture(List.of());
         for (Role role : roles) {
             CompletableFuture<List<RbacPermission.Missing>> ofRole = CompletableFuture.completedFuture(List.of());
-            for (String namespace : namespaces.isEmpty() || role.clusterWide() ? List.of("") : namespaces) {
+            for (String namespace : role.neededIn(namespaces)) {
                 ofRole = ofRole.thenCombine(
                         PermissionReview.missing(cluster, role.permissions(), namespace), ClusterCheck::concat);
             }

@@ -52,8 +52,18 @@ public sealed interface RolloutGoal {
      * @param canary the cumulative number of canary pods at the end of the batch
      * @param first whether this is the first wave that changes this cluster
      * @param check the progress of this batch's check
+     * @param waits whether the batch is only kept during a freeze. The autoscaler then controls the stable Deployment
      */
-    record Grow(int batch, int canary, boolean first, CheckProgress check) implements RolloutGoal {
+    record Grow(int batch, int canary, boolean first, CheckProgress check, boolean waits) implements RolloutGoal {
+        public Grow(int batch, int canary, boolean first, CheckProgress check) {
+            this(batch, canary, first, check, false);
+        }
+
+        /** Returns the goal of another workload that is released in the same batch. */
+        public Grow forFollower(int pods, boolean isFirst) {
+            return new Grow(batch, pods, isFirst, CheckProgress.of(batch), waits);
+        }
+
         public Grow(int batch, int canary, boolean first) {
             this(batch, canary, first, CheckProgress.of(batch));
         }

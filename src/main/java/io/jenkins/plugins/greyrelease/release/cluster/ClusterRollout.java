@@ -58,6 +58,7 @@ public final class ClusterRollout {
     private final RolloutReconciler.Lockout lockout = new LeaseLockout();
     private final BooleanSupplier holdsAnyLease;
     private final CommandRunner commands;
+    private final ReleaseFreezes freezes;
     private LeaseWait waits;
     private volatile RolloutAction reported;
     private volatile LeaseKeeper lease;
@@ -99,6 +100,7 @@ public final class ClusterRollout {
                 new DeferredPreflight(context, spec, release, process, serial, new DeferredPreflightListener());
         this.waits = new LeaseWait(context, spec, release, process, serial, listener);
         this.holdsAnyLease = inbox.holdsAnyLease();
+        this.freezes = inbox.freezes();
         ToolCalls calls = new ToolCalls(
                 process.deployer(),
                 context.cluster(),
@@ -124,7 +126,8 @@ public final class ClusterRollout {
             Executor serial,
             Function<String, RolloutListener> listeners,
             BooleanSupplier holdsAnyLease,
-            BooleanSupplier runsAnyTool) {}
+            BooleanSupplier runsAnyTool,
+            ReleaseFreezes freezes) {}
 
     public RolloutContext context() {
         return context;
@@ -597,6 +600,7 @@ public final class ClusterRollout {
                         config,
                         lockout,
                         commands,
+                        freezes,
                         journal -> serial.execute(() -> captured(journal))));
         reconciler.goal(goal);
         releasePrefetchedInformers();

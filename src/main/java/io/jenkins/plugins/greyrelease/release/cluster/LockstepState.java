@@ -22,6 +22,7 @@ import io.jenkins.plugins.greyrelease.release.workload.RolloutContext;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -97,6 +98,15 @@ final class LockstepState {
                                 && !Workloads.label(stable, ReleaseLabels.OBJECTS)
                                         .isEmpty())
                 .isPresent();
+    }
+
+    /** Returns the cached state of the other workloads, as far as it is known. */
+    List<AppObjects> followers() {
+        return followers.values().stream()
+                .map(Member::informers)
+                .filter(AppInformers::synced)
+                .map(AppInformers::cached)
+                .toList();
     }
 
     /** Whether the objects must be read before the next decision. */

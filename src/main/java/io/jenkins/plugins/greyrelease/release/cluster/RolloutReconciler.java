@@ -8,6 +8,7 @@ import io.jenkins.plugins.greyrelease.release.action.RolloutAction.Write;
 import io.jenkins.plugins.greyrelease.release.action.RolloutGoal;
 import io.jenkins.plugins.greyrelease.release.cluster.ReconcilerState.Decision;
 import io.jenkins.plugins.greyrelease.release.cluster.ReconcilerState.Phase;
+import io.jenkins.plugins.greyrelease.release.cluster.ReconcilerState.Step;
 import io.jenkins.plugins.greyrelease.release.objects.Journal;
 import io.jenkins.plugins.greyrelease.release.preflight.ProcessContext;
 import io.jenkins.plugins.greyrelease.release.snapshot.AppInformers;
@@ -67,12 +68,15 @@ final class RolloutReconciler {
     private final NewConfigMap config;
     private final LockstepState lockstep;
     private final Lockout lockout;
+    private final WorkloadStrategy strategy;
+    private final FreezeGate freezes;
     private RolloutGoal goal = new RolloutGoal.Hold();
     private ReconcilerState state = ReconcilerState.INITIAL;
     private volatile Message status = Message.plain("reading the state of the app");
     private boolean hasWritten;
     private String handledCommand = "";
     private Scheduler.Timer timer;
+    private Duration liveReadAt = Duration.ZERO;
 
     /**
      * The dependencies that the release provides to the reconciler.
@@ -87,6 +91,7 @@ final class RolloutReconciler {
             Optional<ConfigMap> config,
             Lockout lockout,
             CommandRunner commands,
+            ReleaseFreezes freezes,
             Consumer<Journal> onCaptured) {}
 
     /**
@@ -107,7 +112,7 @@ final class RolloutReconciler {
     RolloutReconciler(RolloutContext context, LeaseKeeper lease, RolloutSettings settings, Dependencies dependencies) {
         ProcessContext process = dependencies.process();
         this.cluster = context.cluster();
-        WorkloadStrategy strategy = process.strategy(settings);
+        this.strategy = process.strategy(settings);
         this.settings = settings;
         this.scheduler = process.scheduler();
         this.serial = dependencies.serial();
@@ -122,6 +127,7 @@ final class RolloutReconciler {
         progress.reset(scheduler.elapsed());
         this.changes = new Debouncer(scheduler, serial, this::changed);
         this.lockstep = new LockstepState(context, settings, dependencies, changes);
+        this.freezes = new FreezeGate(context, settings, dependencies, () -> serial.execute(this::reconcile));
         this.informers = new AppInformers(
                 new AppInformers.Shared(strategy, process.informers(), process.traffic()),
                 cluster,
@@ -228,6 +234,7 @@ final class RolloutReconciler {
         cancel();
         reachability.close();
         gateways.close();
+        freezes.close();
         lockstep.close();
         informers.close();
     }
@@ -279,8 +286,23 @@ final class RolloutReconciler {
         gateways.note(snapshot.routes().probes());
         progress.note(snapshot, scheduler.elapsed());
         observer.note(snapshot);
+        boolean wasHolding = freezes.isHolding();
+        RolloutGoal admitted =
+                freezes.admit(goal, objects, lockstep::followers, live ? liveReadAt : scheduler.elapsed());
+        if (wasHolding && !freezes.isHolding()) {
+            // The wait is not a lack of progress, and the other objects may not have been read for days.
+            progress.reset(scheduler.elapsed());
+            lockstep.invalidate();
+        }
         AppSnapshot timed = snapshot.timed(progress.at(), routes.note(snapshot.routes(), scheduler.elapsed()));
-        RolloutAction next = config.before(lockstep.next(timed, goal, frame, read, rejected::contains));
+        RolloutAction wanted = config.before(lockstep.next(timed, admitted, frame, read, rejected::contains));
+        if (freezes.isHolding() && wanted instanceof RolloutAction.Reached) {
+            // A pod that is replaced days into a freeze gets the whole progress deadline.
+            progress.reset(scheduler.elapsed());
+            lockstep.reset();
+        }
+        RolloutAction next = freezes.filter(admitted, wanted, () -> strategy.decide(timed, admitted, settings)
+                .view());
         return new Decision(
                 next instanceof Write write ? repeated.stop(write).orElse(write) : next, live, lockedByOther);
     }
@@ -298,7 +320,12 @@ final class RolloutReconciler {
 
     private void act(Decision decision) {
         RolloutAction action = decision.action();
-        switch (state.step(decision, lockout.isActive(), rejected::contains)) {
+        Step step = state.step(decision, lockout.isActive(), rejected::contains);
+        if (step != Step.NOTHING && freezes.needsRead(step == Step.WRITE || step == Step.CONFIRM_WRITE)) {
+            readFreezes(decision.live());
+            return;
+        }
+        switch (step) {
             case NOTHING -> {}
             case CONFIRM_LOCK -> reconcileLive(Duration.ZERO);
             case START_LOCKOUT -> {
@@ -405,6 +432,7 @@ final class RolloutReconciler {
         if (state.isClosed()) {
             return;
         }
+        liveReadAt = scheduler.elapsed();
         CompletableFuture<LockstepState.Live> others = lockstep.read();
         informers
                 .live()
@@ -425,6 +453,30 @@ final class RolloutReconciler {
                     state = state.in(Phase.IDLE);
                     act(decide(objects, Optional.of(others.join())));
                     if (state.changePending() && state.phase() == Phase.IDLE) {
+                        reconcile();
+                    }
+                }));
+    }
+
+    /** @param live whether the interrupted decision was based on an uncached read, because the caches were stale */
+    private void readFreezes(boolean live) {
+        state = state.in(Phase.READING);
+        freezes.read()
+                .whenComplete((calendar, failure) -> serial.execute(() -> {
+                    if (state.isClosed()) {
+                        return;
+                    }
+                    freezes.accept(Optional.ofNullable(calendar));
+                    if (failure == null) {
+                        reachability.onReadSuccess();
+                    } else {
+                        reachability.onReadFailure(KubeCalls.cause(cluster.name(), "read the freezes", failure)
+                                .message());
+                    }
+                    if (live) {
+                        reconcileLive(Duration.ZERO);
+                    } else {
+                        state = state.in(Phase.IDLE);
                         reconcile();
                     }
                 }));

@@ -86,6 +86,11 @@ public final class AutoscalerDecision {
                 : Optional.of(new Wait("the last decision of the frozen autoscaler to take effect", left));
     }
 
+    /** Whether the app has an autoscaler, paused or not. */
+    public static boolean exists(RolloutView view) {
+        return of(view) instanceof Autoscalers.Scaler;
+    }
+
     /** Whether this release has paused an autoscaler of the app. */
     public static boolean frozen(RolloutView view) {
         return Stream.concat(view.snapshot().autoscalers().stream(), view.snapshot().scaledObjects().stream())

@@ -27,10 +27,13 @@ import java.util.function.BiFunction;
 final class ReleaseCommands {
     private final FleetTracker tracker;
     private final BatchChecks checks;
+    private final FrozenCommands freezes;
     private final ReleaseSpec spec;
     private final String name;
 
-    ReleaseCommands(FleetTracker tracker, BatchChecks checks, ReleaseSpec spec, String release) {
+    ReleaseCommands(
+            FleetTracker tracker, BatchChecks checks, ReleaseSpec spec, String release, FrozenCommands freezes) {
+        this.freezes = freezes;
         this.tracker = tracker;
         this.checks = checks;
         this.spec = spec;
@@ -141,6 +144,7 @@ final class ReleaseCommands {
         if (tracker.state().intent() == Intent.PROMOTE && !tracker.state().paused()) {
             return name + " is already being promoted";
         }
+        freezes.require("promote " + name, tracker.state().progressByCluster().keySet());
         List<String> remaining = RemainingChecks.describe(tracker.state());
         tracker.promote(by);
         return "promoting " + name
@@ -161,6 +165,7 @@ final class ReleaseCommands {
             throw new Refused("cannot skip a check, because " + name
                     + " has no batch in progress. Check its status, and try again when the next batch has started");
         }
+        group.ifPresent(skipped -> freezes.require("skip the check of " + name, skipped.clusters()));
         if (paused) {
             tracker.resume(by);
         }

@@ -142,11 +142,13 @@ public final class ReleaseEngine implements Releases {
         } else if (includesGroup(conflicts)) {
             lifecycle.refuse(describeConflicts(conflicts) + ". Wait for it to finish, or roll it back");
         } else if (ifBusy == IfBusy.SUPERSEDE) {
-            conflicts.forEach(each -> ((ReleaseLifecycle) each.lifecycle()).supersede());
-            CompletableFuture.allOf(conflicts.stream()
-                            .map(each -> each.lifecycle().result())
-                            .toArray(CompletableFuture<?>[]::new))
-                    .thenRun(() -> lifecycle.start(choice(ifBusy)));
+            lifecycle.unlessFrozen(() -> {
+                conflicts.forEach(each -> ((ReleaseLifecycle) each.lifecycle()).supersede());
+                CompletableFuture.allOf(conflicts.stream()
+                                .map(each -> each.lifecycle().result())
+                                .toArray(CompletableFuture<?>[]::new))
+                        .thenRun(() -> lifecycle.start(choice(ifBusy)));
+            });
         } else {
             lifecycle.refuse(describeConflicts(conflicts) + ". Wait for it to finish, roll it back, or "
                     + ConflictingRelease.SUPERSEDE);

@@ -101,6 +101,22 @@ final class ReleaseLifecycle implements Release {
         return opener.gone();
     }
 
+    /**
+     * Supersedes other releases of this process, unless this release could not start afterwards because of a freeze.
+     * A cluster that cannot be read does not prevent their rollback.
+     */
+    void unlessFrozen(Runnable supersede) {
+        new FreezeCheck(process, spec)
+                .inAllClusters()
+                .thenAccept(obstacle -> serial.execute(() -> {
+                    if (obstacle.orElse(null) instanceof ReleaseStart.Result.Refused refused) {
+                        ended(Outcome.REFUSED, Message.lines(refused.problems()));
+                    } else {
+                        supersede.run();
+                    }
+                }));
+    }
+
     /** Rolls this release back and ends it as superseded. Called when a newer release of the app takes over. */
     void supersede() {
         serial.execute(() -> {

@@ -162,16 +162,18 @@ final class ReleaseOpener {
                         .thenApply(found -> found.orElseGet(() -> new ReleaseStart.Result.Gone()))
                         .thenCompose(found -> TakeoverAccess.checked(found, hooks))
                 : start().open();
-        opening.whenComplete((result, failure) -> serial.execute(() -> {
-            if (closed) {
-                return;
-            }
-            if (failure != null) {
-                callback.refuse(KubeCalls.cause("", "preflight", failure).getMessage());
-            } else {
-                opened(result, choice);
-            }
-        }));
+        opening.thenCompose(result -> unlessFrozen(result, choice))
+                .whenComplete((result, failure) -> serial.execute(() -> {
+                    if (closed) {
+                        return;
+                    }
+                    if (failure != null) {
+                        callback.refuse(
+                                KubeCalls.cause("", "preflight", failure).getMessage());
+                    } else {
+                        opened(result, choice);
+                    }
+                }));
     }
 
     private ReleaseStart start() {
@@ -184,6 +186,13 @@ final class ReleaseOpener {
 
     private static boolean isRollback(IfBusyChoice choice) {
         return choice == IfBusyChoice.TAKE_BACK || choice == IfBusyChoice.TAKE_BACK_THERE;
+    }
+
+    /** A release that has started is not rejected. It waits in the frozen clusters. */
+    private CompletableFuture<ReleaseStart.Result> unlessFrozen(ReleaseStart.Result result, IfBusyChoice choice) {
+        return isRollback(choice) || callback.hasStarted()
+                ? CompletableFuture.completedFuture(result)
+                : new FreezeCheck(process, spec.without(without)).after(result, choice);
     }
 
     private void opened(ReleaseStart.Result result, IfBusyChoice choice) {

@@ -12,6 +12,7 @@ import io.jenkins.plugins.greyrelease.release.TrafficShift;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction;
 import io.jenkins.plugins.greyrelease.release.action.RolloutGoal;
 import io.jenkins.plugins.greyrelease.release.cluster.ClusterRollout;
+import io.jenkins.plugins.greyrelease.release.cluster.ReleaseFreezes;
 import io.jenkins.plugins.greyrelease.release.cluster.RolloutListener;
 import io.jenkins.plugins.greyrelease.release.decide.FleetActions;
 import io.jenkins.plugins.greyrelease.release.decide.FleetActions.Action;
@@ -20,6 +21,7 @@ import io.jenkins.plugins.greyrelease.release.decide.FleetState.Intent;
 import io.jenkins.plugins.greyrelease.release.decide.RemainingChecks;
 import io.jenkins.plugins.greyrelease.release.preflight.ProcessContext;
 import io.jenkins.plugins.greyrelease.release.preflight.ReleaseStart;
+import io.jenkins.plugins.greyrelease.release.state.CommandLabel;
 import io.jenkins.plugins.greyrelease.release.state.PlanBinding;
 import io.jenkins.plugins.greyrelease.release.workload.RolloutContext;
 import io.jenkins.plugins.greyrelease.runtime.Message;
@@ -51,6 +53,7 @@ final class RunningRelease {
     private final FleetTracker tracker;
     private final ReleaseCommands commands;
     private final LabelCommands labelCommands;
+    private final FrozenCommands frozenCommands;
     private final BatchChecks checks;
     private final TrafficShifts shifts;
     private final Optional<ReleaseHooks.StartedCheck> interrupted;
@@ -77,7 +80,9 @@ final class RunningRelease {
         this.checks = new BatchChecks(parts.hooks(), parts.serial());
         this.shifts = new TrafficShifts(tracker, rollouts);
         this.interrupted = open.attached() ? parts.hooks().lastStartedCheck() : Optional.empty();
-        this.commands = new ReleaseCommands(tracker, checks, spec, release);
+        ReleaseFreezes freezes = new ReleaseFreezes(spec, parts.process());
+        this.frozenCommands = new FrozenCommands(parts, tracker, rollouts, freezes.reader());
+        this.commands = new ReleaseCommands(tracker, checks, spec, release, frozenCommands);
         this.labelCommands = new LabelCommands(parts, tracker, commands, rollouts);
         this.records = new ClusterRecords(open, parts);
         this.turns = new ClusterStartEvents(spec, parts, open.contexts().values());
@@ -86,7 +91,8 @@ final class RunningRelease {
                 parts.serial(),
                 ClusterListener::new,
                 () -> rollouts.values().stream().anyMatch(ClusterRollout::holdsLease),
-                () -> rollouts.values().stream().anyMatch(ClusterRollout::runsTool));
+                () -> rollouts.values().stream().anyMatch(ClusterRollout::runsTool),
+                freezes);
         open.contexts()
                 .forEach((name, context) -> rollouts.put(
                         name, new ClusterRollout(context, spec, release, open.plan(), parts.process(), inbox)));
@@ -176,6 +182,10 @@ final class RunningRelease {
      * the clusters.
      */
     void command(Command command, String by, CompletableFuture<String> answer) {
+        frozenCommands.submit(Optional.of(command), () -> execute(command, by, answer));
+    }
+
+    private void execute(Command command, String by, CompletableFuture<String> answer) {
         if (closed) {
             answer.completeExceptionally(new ReleaseCommands.Refused("release " + release + " is about to end"));
             return;
@@ -321,7 +331,10 @@ final class RunningRelease {
             if (!closed) {
                 // Queue the command, because this callback runs in the middle of a reconciliation that must finish
                 // first.
-                parts.serial().execute(() -> onCommandLabel(cluster, label));
+                parts.serial()
+                        .execute(() -> frozenCommands.submit(
+                                CommandLabel.read(label).map(CommandLabel::command),
+                                () -> onCommandLabel(cluster, label)));
             }
         }
 

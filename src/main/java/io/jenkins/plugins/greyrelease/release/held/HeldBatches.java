@@ -84,10 +84,8 @@ record HeldBatches(HeldCluster cluster) {
                 follower.view().desired(), grow.canary(), cluster.app().view().desired());
         return withMark(
                 follower,
-                follower.next(new RolloutGoal.Grow(
-                        grow.batch(),
-                        size,
-                        follower.label(ReleaseLabels.REACHED).isEmpty())));
+                follower.next(grow.forFollower(
+                        size, follower.label(ReleaseLabels.REACHED).isEmpty())));
     }
 
     /** Only the rollback of a finished cluster gets here without its target templates. */

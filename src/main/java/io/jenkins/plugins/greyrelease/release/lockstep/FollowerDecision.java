@@ -48,11 +48,7 @@ record FollowerDecision(
                 .view()
                 .desired();
         int size = Follower.batchSize(desired, grow.canary(), app.desired());
-        return next(
-                new RolloutGoal.Grow(
-                        grow.batch(), size, label(ReleaseLabels.REACHED).isEmpty()),
-                false,
-                false);
+        return next(grow.forFollower(size, label(ReleaseLabels.REACHED).isEmpty()), false, false);
     }
 
     /** Returns the Deployment to its old pod template, even if it has already finished. */

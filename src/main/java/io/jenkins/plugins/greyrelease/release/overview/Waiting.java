@@ -27,6 +27,8 @@ public record Waiting(Reason reason, Optional<Instant> since, String text, Strin
         DECISION,
         /** Paused by a user or after a failure. */
         PAUSED,
+        /** The cluster is frozen, or its release window is closed. */
+        FREEZE,
         /** An approval is pending. */
         VOTE,
         CHECK,

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
 import io.jenkins.plugins.greyrelease.release.PodImages;
 import io.jenkins.plugins.greyrelease.release.ReleaseEvent.Kind;
+import io.jenkins.plugins.greyrelease.release.freeze.FreezeMessages;
 import io.jenkins.plugins.greyrelease.release.overview.Waiting.Reason;
 import io.jenkins.plugins.greyrelease.release.state.FinishStep;
 import io.jenkins.plugins.greyrelease.release.state.HoldState;
@@ -80,12 +81,15 @@ final class WaitingFor {
                         + " outside the release. To resume the release, revert the change. Alternatively, roll back"));
     }
 
-    /** Detects that the release has paused in this cluster and needs a user to act. */
+    /** Detects that the release has paused in this cluster, and needs a user to act or a freeze to end. */
     private Optional<Waiting> decision() {
         return last(Kind.PAUSED)
                 .filter(stop ->
                         last(RESUMING_KINDS).filter(on -> isAfter(on, stop)).isEmpty())
-                .map(stop -> new Waiting(Reason.DECISION, Optional.of(stop.at()), stop.text()));
+                .map(stop -> new Waiting(
+                        FreezeMessages.isWaiting(stop.message()) ? Reason.FREEZE : Reason.DECISION,
+                        Optional.of(stop.at()),
+                        stop.text()));
     }
 
     private boolean rollsBack() {

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.jenkins.plugins.greyrelease.jenkins.release.ObservedController.Call;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.plan.BadArgumentsException;
+import io.jenkins.plugins.greyrelease.release.freeze.FreezeStore;
 import io.jenkins.plugins.greyrelease.simulator.registry.HttpCall;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import io.jenkins.plugins.greyrelease.step.StepOutcome.Status;
@@ -35,7 +36,8 @@ class FolderAccessTest {
 
     /**
      * The resource kinds that each step is allowed to read outside its namespace, in a cluster that the folder allows.
-     * They are listed in docs/permissions.md. Outside the namespace, all other reads and all writes are forbidden.
+     * They are listed in docs/permissions.md. All steps may also read the freezes. Any other request outside the
+     * namespace is forbidden.
      */
     private static final Map<String, Set<String>> CLUSTER_WIDE = Map.of(
             "canaryBatch", Set.of("DestinationRule"),
@@ -244,6 +246,9 @@ class FolderAccessTest {
 
     private static boolean isAllowedOutsideNamespace(Call call, Set<String> clusterWide) {
         boolean asksForOwnPermissions = call.kind().group().equals("authorization.k8s.io");
+        if (call.namespace().equals(FreezeStore.NAMESPACE)) {
+            return !call.cluster().equals("north") && call.verb().equals("list");
+        }
         return call.namespace().isEmpty()
                 && !call.cluster().equals("north")
                 && (asksForOwnPermissions

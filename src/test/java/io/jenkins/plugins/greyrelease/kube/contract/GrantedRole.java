@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.rbac.ClusterRole;
 import io.fabric8.kubernetes.api.model.rbac.PolicyRule;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.jenkins.plugins.greyrelease.kube.Role;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.ApiServer;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.SimulatedClusterPort;
 import java.io.IOException;
@@ -84,7 +85,8 @@ public final class GrantedRole {
     public GrantedRole in(ApiServer server, String namespace) {
         server.rbac().grant(SimulatedClusterPort.WHO, namespace, rules);
         server.rbac().listen(request -> {
-            if (request.user().equals(SimulatedClusterPort.WHO)) {
+            // Every release tries to read the freezes, which have their own namespace and roles.
+            if (request.user().equals(SimulatedClusterPort.WHO) && !Role.FREEZE_NAMESPACE.equals(request.namespace())) {
                 used.add(request.verb() + " " + request.resource() + "." + request.group());
             }
         });

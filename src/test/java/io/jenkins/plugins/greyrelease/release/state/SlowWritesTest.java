@@ -62,7 +62,7 @@ class SlowWritesTest {
         FaultyCluster.Active dead = port.start(Fault.always(OF_APPS, DEAD));
 
         assertThat(eventsInNextHalfMinute())
-                .contains("UNREACHABLE " + SLOW + " the cluster has not accepted a write for 25 s while scaling stable")
+                .contains("UNREACHABLE " + SLOW + " the cluster has not accepted a write for 25 s while scaling canary")
                 .contains("kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations");
         rig.time.advance(Duration.ofMinutes(10));
         assertThat(rig.log)

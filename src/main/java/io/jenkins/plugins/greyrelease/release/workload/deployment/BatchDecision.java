@@ -32,7 +32,9 @@ final class BatchDecision {
             return createCanary(view, goal.first());
         }
         Optional<RolloutAction> step = CheckProgressDecision.store(view, goal.check())
-                .or(() -> freezeAutoscaler(view, false))
+                .or(() -> isLentToAutoscaler(view)
+                        ? lendToAutoscaler(view)
+                        : freezeAutoscaler(view, wasLentToAutoscaler(view)))
                 .or(() -> towards(view, goal.canary(), goal.batch()));
         if (step.isPresent()) {
             return step.get();
@@ -69,6 +71,36 @@ final class BatchDecision {
      */
     private static Optional<RolloutAction> freezeAutoscaler(DeploymentView view, boolean settle) {
         return view.settings().surge() ? Optional.empty() : AutoscalerDecision.freeze(view, settle);
+    }
+
+    /** Whether the release waits for a freeze, and lets an autoscaler work that it would otherwise keep paused. */
+    private static boolean isLentToAutoscaler(DeploymentView view) {
+        return view.goal() instanceof RolloutGoal.Grow grow
+                && grow.waits()
+                && !view.settings().surge()
+                && AutoscalerDecision.exists(view);
+    }
+
+    /**
+     * Scales the stable Deployment back to the desired count, and then resumes the autoscaler. An autoscaler writes the
+     * app's whole pod count to the stable Deployment, so the canary pods must be extra pods, as in surge mode.
+     */
+    private static Optional<RolloutAction> lendToAutoscaler(DeploymentView view) {
+        return raiseStable(view, view.desired()).or(() -> AutoscalerDecision.thaw(view));
+    }
+
+    /** Whether a completed batch still has all old pods, as {@link #lendToAutoscaler} leaves it. */
+    private static boolean wasLentToAutoscaler(DeploymentView view) {
+        return view.stableSpec() >= Math.max(view.desired(), view.isHeld() ? 2 : 1)
+                && view.canarySpec() > 0
+                && view.canarySpec() <= Workloads.number(view.stable(), ReleaseLabels.SETTLED, 0)
+                && Workloads.number(view.stable(), ReleaseLabels.REACHED, 0)
+                        >= Workloads.batch(view.stable(), view.canary());
+    }
+
+    /** Pauses the autoscaler again after a freeze, before the stable Deployment is scaled down. */
+    static Optional<RolloutAction> reclaimFromAutoscaler(DeploymentView view) {
+        return wasLentToAutoscaler(view) ? freezeAutoscaler(view, true) : Optional.empty();
     }
 
     /**
@@ -119,7 +151,7 @@ final class BatchDecision {
             return capacity;
         }
         int target = Math.max(wanted, view.canarySpec());
-        int stableTarget = view.stableIsDesired() || view.settings().surge()
+        int stableTarget = view.stableIsDesired() || view.settings().surge() || isLentToAutoscaler(view)
                 ? view.stableSpec()
                 : Math.max(view.isHeld() ? Math.min(1, view.desired()) : 0, view.desired() - target);
         return raiseStable(view, stableTarget)

@@ -27,7 +27,8 @@ final class PromotionDecision {
             // it, and the release stops.
             return BatchDecision.createCanary(view, !view.phaseIs(ReleasePhase.PROMOTE));
         }
-        Optional<RolloutAction> before = BatchDecision.towards(view, view.desired(), 0)
+        Optional<RolloutAction> before = BatchDecision.reclaimFromAutoscaler(view)
+                .or(() -> BatchDecision.towards(view, view.desired(), 0))
                 .or(() -> trim(view))
                 .or(() -> view.isHeld()
                         ? Optional.empty()

@@ -143,6 +143,7 @@ record InPlaceDecision(InPlaceView view, UpdateStrategyHold hold, PodReplacement
     private boolean hasLostBatch() {
         return !view.restores()
                 && view.goal() instanceof RolloutGoal.Grow grow
+                && !grow.waits()
                 && grow.batch() <= Workloads.number(view.stable(), ReleaseLabels.REACHED, 0)
                 && view.isSynced()
                 && Workloads.number(view.stable(), ReleaseLabels.SETTLED, 0) > 0

@@ -1,0 +1,59 @@
+package io.jenkins.plugins.greyrelease.release.cluster;
+
+import io.jenkins.plugins.greyrelease.plan.Spread;
+import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
+import io.jenkins.plugins.greyrelease.release.freeze.FreezeReader;
+import io.jenkins.plugins.greyrelease.release.preflight.ProcessContext;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * What the clusters of one release share about freezes. Clusters that go through their waves together all wait if one
+ * of them is frozen.
+ *
+ * <p>Confined to the release's executor.
+ */
+public final class ReleaseFreezes {
+    private final ReleaseSpec spec;
+    private final FreezeReader reader;
+    private final Set<String> waiting = new HashSet<>();
+    private final Set<Runnable> listeners = new LinkedHashSet<>();
+
+    public ReleaseFreezes(ReleaseSpec spec, ProcessContext process) {
+        this.spec = spec;
+        this.reader = new FreezeReader(spec, process.strategy(spec), process.scheduler());
+    }
+
+    ReleaseSpec spec() {
+        return spec;
+    }
+
+    public FreezeReader reader() {
+        return reader;
+    }
+
+    /** Whether a frozen cluster keeps the other clusters from their next batch. */
+    boolean holdsWave() {
+        return !waiting.isEmpty() && spec.batches().spread() != Spread.SEQUENCE;
+    }
+
+    void setWaiting(String cluster, boolean waits) {
+        boolean before = holdsWave();
+        if (waits) {
+            waiting.add(cluster);
+        } else {
+            waiting.remove(cluster);
+        }
+        if (holdsWave() != before) {
+            List.copyOf(listeners).forEach(Runnable::run);
+        }
+    }
+
+    /** Calls the listener when {@link #holdsWave} changes, until the returned action is run. */
+    Runnable listen(Runnable listener) {
+        listeners.add(listener);
+        return () -> listeners.remove(listener);
+    }
+}
