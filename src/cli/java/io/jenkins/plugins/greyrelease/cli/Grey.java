@@ -61,6 +61,7 @@ public final class Grey implements Runnable {
             AutoscaleCommand.class,
             EventsCommand.class,
             FailoverCommand.class,
+            FreezeCommand.class,
             LoadClassesCommand.class,
             TrafficCommand.class,
             CompletionCommand.class,

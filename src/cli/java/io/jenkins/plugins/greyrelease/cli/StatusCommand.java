@@ -2,6 +2,7 @@ package io.jenkins.plugins.greyrelease.cli;
 
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.jenkins.plugins.greyrelease.cli.live.FailoverStatus;
+import io.jenkins.plugins.greyrelease.cli.live.FreezeStatus;
 import io.jenkins.plugins.greyrelease.cli.live.LiveSession;
 import io.jenkins.plugins.greyrelease.cli.live.SimilarApp;
 import io.jenkins.plugins.greyrelease.cli.live.StatusText;
@@ -40,7 +41,7 @@ import picocli.CommandLine.Option;
         name = "status",
         mixinStandardHelpOptions = true,
         description = {
-            "Shows releases in progress, failovers in progress, and apps that a failover has moved"
+            "Shows releases in progress, frozen clusters, failovers in progress, and apps that a failover has moved"
                     + " to another cluster. Exits with code 0 if nothing is in progress. Exits with code 3 if"
                     + " a release or failover is in progress, or if a cluster is unreachable.",
             "",
@@ -53,9 +54,12 @@ final class StatusCommand extends FleetCommand {
     private static final Duration REFRESH_INTERVAL = Duration.ofMillis(500);
 
     private static final Duration FAILOVER_INTERVAL = Duration.ofSeconds(3);
+    private static final Duration FREEZE_INTERVAL = Duration.ofSeconds(10);
 
     /** The Deployments that have failover labels, by cluster. Stays empty with {@code --app}. */
     private volatile FleetResponses<List<Deployment>> labelled = new FleetResponses<>(Map.of(), Map.of());
+
+    private volatile FreezeStatus freezes = FreezeStatus.NONE;
 
     @Mixin
     private OneApp app;
@@ -73,8 +77,9 @@ final class StatusCommand extends FleetCommand {
         Optional<AppKey> only = app.key();
         try (LiveSession session = LiveSession.open(clusters, err());
                 FleetWatch fleet = new FleetWatch(session.fleet(), only, app.kind(), session.scheduler())) {
-            CompletableFuture<Void> listed =
-                    only.isEmpty() ? listFailovers(session) : CompletableFuture.completedFuture(null);
+            CompletableFuture<Void> listed = CompletableFuture.allOf(
+                    readFreezes(session),
+                    only.isEmpty() ? listFailovers(session) : CompletableFuture.completedFuture(null));
             List<ClusterReading> first =
                     LiveSession.await(fleet.once().thenCombine(listed, (readings, done) -> readings));
             if (only.isPresent() && first.stream().allMatch(each -> each.apps().isEmpty())) {
@@ -104,6 +109,16 @@ final class StatusCommand extends FleetCommand {
         });
     }
 
+    /** Reads the freezes. With {@code --watch}, repeats the read periodically. */
+    private CompletableFuture<Void> readFreezes(LiveSession session) {
+        return FreezeStatus.read(session).thenAccept(found -> {
+            freezes = found;
+            if (watch) {
+                session.scheduler().after(FREEZE_INTERVAL, () -> readFreezes(session));
+            }
+        });
+    }
+
     private FailoverStatus failovers(List<ClusterReading> clusters) {
         if (app.key().isEmpty()) {
             return new FailoverStatus(labelled.answers(), clusters);
@@ -117,19 +132,25 @@ final class StatusCommand extends FleetCommand {
                 clusters);
     }
 
-    private List<String> failoverLines(List<ClusterReading> clusters) {
+    /** Returns the lines about failovers and freezes. */
+    private List<String> otherLines(List<ClusterReading> clusters, Instant now) {
         List<String> lines = new ArrayList<>(failovers(clusters).lines(ResumeHint.fleet(spec)));
         Map<String, String> errors = labelled.errors();
         clusters.stream()
                 .filter(reading -> reading.outage().isEmpty() && errors.containsKey(reading.cluster()))
                 .forEach(reading -> lines.add("cannot list failovers: " + errors.get(reading.cluster())));
+        lines.addAll(freezes.lines(now));
+        Map<String, String> unread = freezes.responses().errors();
+        clusters.stream()
+                .filter(reading -> reading.outage().isEmpty() && unread.containsKey(reading.cluster()))
+                .forEach(reading -> lines.add("cannot read the freezes: " + unread.get(reading.cluster())));
         return lines;
     }
 
     private String text(List<ClusterReading> clusters, Instant now, int width) {
         return json
-                ? failovers(clusters).addTo(OverviewJson.of(clusters, now)) + "\n"
-                : StatusText.of(clusters, failoverLines(clusters), now, resume(clusters, now), width);
+                ? failovers(clusters).addTo(freezes.addTo(OverviewJson.of(clusters, now), now)) + "\n"
+                : StatusText.of(clusters, otherLines(clusters, now), now, resume(clusters, now), width);
     }
 
     /**
@@ -207,13 +228,13 @@ final class StatusCommand extends FleetCommand {
                 PlainOutput.writeControlSequence(out(), "\u001b[H\u001b[2J");
                 out().print(StatusText.fitting(
                         clusters,
-                        failoverLines(clusters),
+                        otherLines(clusters, now),
                         now,
                         resume(clusters, now),
                         size.rows() - 1,
                         size.columns()));
             } else {
-                String snapshot = StatusText.withoutTimes(clusters, failoverLines(clusters), now);
+                String snapshot = StatusText.withoutTimes(clusters, otherLines(clusters, now), now);
                 if (snapshot.equals(last)) {
                     return;
                 }

@@ -85,6 +85,11 @@ public interface StepEnvironment {
         return ReleaseOrigin.ofRun(run().id(), run().url());
     }
 
+    /** Like {@link #by}, but also names the users who started the run. For records that must outlive the run. */
+    default String byUser() {
+        return by();
+    }
+
     /** Clock and executor. */
     Scheduler scheduler();
 

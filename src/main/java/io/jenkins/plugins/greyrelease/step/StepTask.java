@@ -46,6 +46,11 @@ public interface StepTask {
         return false;
     }
 
+    /** Whether the task exempts an app from freezes, which requires a separate permission. */
+    default boolean overridesFreezes() {
+        return false;
+    }
+
     /**
      * If the requested work can only be done by a release, returns the arguments for the {@code canaryBatch} step. That
      * step then runs instead of this task.

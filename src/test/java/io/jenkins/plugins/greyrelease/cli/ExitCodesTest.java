@@ -191,6 +191,8 @@ class ExitCodesTest {
                         .expect(UNREACHABLE_CLUSTER, ExitCodes.BAD_INPUT, "add --off west"),
                 command("traffic {namespace}/{app} FLEET_OPTIONS --clusters west --write RULES")
                         .keepsRunning(GOOD_INPUT, UNREACHABLE_CLUSTER, UNKNOWN_NAMESPACE, UNKNOWN_APP),
+                command("freeze list FLEET_OPTIONS").wholeFleet(),
+                command("freeze override FLEET_OPTIONS --app {namespace}/{app} --reason INC-42"),
                 command("load-classes").coveredBy("creates its own simulated clusters, and takes no input"),
                 command("completion").coveredBy("prints a script, and contacts no cluster"),
                 command("help").coveredBy("prints text, and contacts no cluster"));
@@ -219,6 +221,7 @@ class ExitCodesTest {
                 step("rackSpread(namespace: '{namespace}')").skip(UNKNOWN_APP, NO_APP),
                 step("rackSpread(apply: '{namespace}/{app}')"),
                 step("isolatePod(" + TARGET + ", pod: 'worst')"),
+                step("freezeOverride(" + TARGET + ", reason: 'INC-42')"),
                 step("podExec(" + TARGET + ", command: 'true')"),
                 step("clusterFailover(from: 'east', to: 'west', namespaces: '{namespace}', apps: '{app}')"),
                 step("clusterFailover(from: 'west', to: 'east', namespaces: '{namespace}', apps: '{app}')")

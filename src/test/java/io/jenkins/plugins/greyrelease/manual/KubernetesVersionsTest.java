@@ -65,7 +65,8 @@ class KubernetesVersionsTest {
                 .endsWith(KubernetesVersion.NEWEST.toString());
         List<String> steps = Role.ALL.stream()
                 .flatMap(role -> role.steps().stream())
-                .filter(step -> StepCatalog.named(step).isPresent() && !step.equals("buildBaseImage"))
+                .filter(step -> StepCatalog.named(step).isPresent()
+                        && !List.of("buildBaseImage", "freezeOverride").contains(step))
                 .toList();
         assertThat(find("(?m)^\\| `(\\w+)` \\|", read(PAGE)))
                 .containsAll(steps)

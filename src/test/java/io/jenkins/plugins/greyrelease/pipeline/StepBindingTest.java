@@ -52,6 +52,7 @@ class StepBindingTest {
             pdbGuard app: 'cart'
             nodeMaintenance cluster: 'gd9-a', nodes: 'n1'
             isolatePod app: 'cart', pod: 'worst'
+            freezeOverride app: 'cart', reason: 'INC-42'
             clusterFailover from: 'gd9-a', to: 'nh-a', namespaces: 'shop'
             podExec app: 'cart', command: 'ps'
             """.lines().map(line -> line.split(" ", 2)).collect(Collectors.toMap(parts -> parts[0], parts -> parts[1]));

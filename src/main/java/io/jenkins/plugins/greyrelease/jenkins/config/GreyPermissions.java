@@ -38,6 +38,9 @@ public final class GreyPermissions {
      */
     public static final Permission EXEC = permission("Exec", Jenkins.ADMINISTER);
 
+    /** Allows starting a run that overrides freezes with {@code freezeOverride}. Implied only by Overall/Administer. */
+    public static final Permission OVERRIDE_FREEZE = permission("OverrideFreeze", Jenkins.ADMINISTER);
+
     private GreyPermissions() {}
 
     private static Permission permission(String name, Permission impliedBy) {

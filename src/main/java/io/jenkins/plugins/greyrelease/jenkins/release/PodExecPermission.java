@@ -5,6 +5,7 @@ import hudson.model.Run;
 import hudson.model.User;
 import hudson.security.ACL;
 import hudson.security.ACLContext;
+import hudson.security.Permission;
 import io.jenkins.plugins.greyrelease.jenkins.config.GreyPermissions;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +48,7 @@ public final class PodExecPermission {
         if (!Jenkins.get().isUseSecurity()) {
             return Optional.empty();
         }
-        return problem(startingUsers(origins(run.getCauses()), MAX_DEPTH), userId -> mayExec(run, userId));
+        return problem(startingUsers(run), userId -> has(run, userId, GreyPermissions.EXEC));
     }
 
     /** Every user who started the run must have the permission. */
@@ -81,6 +82,10 @@ public final class PodExecPermission {
         return users;
     }
 
+    static List<String> startingUsers(Run<?, ?> run) {
+        return startingUsers(origins(run.getCauses()), MAX_DEPTH);
+    }
+
     private static List<Origin> origins(List<Cause> causes) {
         return causes.stream()
                 .map(cause -> new Origin(
@@ -105,10 +110,10 @@ public final class PodExecPermission {
         }
     }
 
-    private static boolean mayExec(Run<?, ?> run, String userId) {
+    static boolean has(Run<?, ?> run, String userId, Permission permission) {
         User user = User.getById(userId, false);
         try {
-            return user != null && run.getParent().hasPermission2(user.impersonate2(), GreyPermissions.EXEC);
+            return user != null && run.getParent().hasPermission2(user.impersonate2(), permission);
         } catch (AuthenticationException e) {
             LOGGER.log(
                     Level.INFO,

@@ -38,7 +38,8 @@ public final class StepTasks {
                         () -> GreyReleaseConfiguration.get().registries(),
                         ReleaseManager.get().scheduler(),
                         ReleaseManager.get().notifier(),
-                        ReleaseManager.get().managedReleases()));
+                        ReleaseManager.get().managedReleases()),
+                () -> PodExecPermission.startingUsers(run));
         return new TaskRunner(
                 task,
                 environment,

@@ -36,6 +36,7 @@ final class TaskEnvironment implements StepEnvironment {
     private final RunCallbacks callbacks;
     private final RunRef run;
     private final Controller controller;
+    private final Supplier<List<String>> startingUsers;
 
     /**
      * The services that all tasks of a controller share. The suppliers return the current configuration.
@@ -53,6 +54,12 @@ final class TaskEnvironment implements StepEnvironment {
             ManagedReleases releases) {}
 
     TaskEnvironment(RunRef run, RunCallbacks callbacks, Controller controller) {
+        this(run, callbacks, controller, List::of);
+    }
+
+    /** @param startingUsers supplies the IDs of the users who started the run */
+    TaskEnvironment(RunRef run, RunCallbacks callbacks, Controller controller, Supplier<List<String>> startingUsers) {
+        this.startingUsers = startingUsers;
         this.callbacks = callbacks;
         this.run = run;
         this.controller = controller;
@@ -96,6 +103,12 @@ final class TaskEnvironment implements StepEnvironment {
     @Override
     public RunRef run() {
         return run;
+    }
+
+    @Override
+    public String byUser() {
+        List<String> users = startingUsers.get();
+        return users.isEmpty() ? by() : String.join(", ", users) + " in " + by();
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.jenkins.plugins.greyrelease.failover.MoveProgress;
 import io.jenkins.plugins.greyrelease.image.layer.LayerSpec;
 import io.jenkins.plugins.greyrelease.image.layer.Layers;
 import io.jenkins.plugins.greyrelease.jenkins.config.JobDefaults;
+import io.jenkins.plugins.greyrelease.jenkins.release.FreezeOverridePermission;
 import io.jenkins.plugins.greyrelease.jenkins.release.PodExecPermission;
 import io.jenkins.plugins.greyrelease.jenkins.release.ReleaseManager;
 import io.jenkins.plugins.greyrelease.jenkins.release.RunCallbacks;
@@ -77,6 +78,9 @@ final class ErrandExecution extends StepExecution {
         }
         Optional<String> forbidden =
                 task.runsCommands() ? PodExecPermission.problem(context.get(Run.class)) : Optional.empty();
+        if (task.overridesFreezes()) {
+            forbidden = FreezeOverridePermission.problem(context.get(Run.class));
+        }
         if (forbidden.isPresent()) {
             throw new AbortException(step.spec().name() + ": " + forbidden.get());
         }

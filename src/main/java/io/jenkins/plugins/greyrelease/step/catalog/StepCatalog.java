@@ -7,6 +7,7 @@ import io.jenkins.plugins.greyrelease.step.capacity.CapacityAdviceArgs;
 import io.jenkins.plugins.greyrelease.step.disruption.NodeMaintenanceArgs;
 import io.jenkins.plugins.greyrelease.step.disruption.PdbGuardArgs;
 import io.jenkins.plugins.greyrelease.step.failover.ClusterFailoverArgs;
+import io.jenkins.plugins.greyrelease.step.freeze.FreezeOverrideArgs;
 import io.jenkins.plugins.greyrelease.step.gate.JiraChangeArgs;
 import io.jenkins.plugins.greyrelease.step.gate.LogGateArgs;
 import io.jenkins.plugins.greyrelease.step.gate.MetricGateArgs;
@@ -80,6 +81,7 @@ public final class StepCatalog {
             task(RackSpreadArgs.SPEC, RackSpreadArgs::from),
             task(IsolatePodArgs.SPEC, IsolatePodArgs::from),
             task(ClusterFailoverArgs.SPEC, ClusterFailoverArgs::from),
+            task(FreezeOverrideArgs.SPEC, FreezeOverrideArgs::from),
             task(PodExecArgs.SPEC, PodExecArgs::from));
 
     private StepCatalog() {}

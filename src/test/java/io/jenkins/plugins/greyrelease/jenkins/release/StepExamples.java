@@ -28,6 +28,7 @@ final class StepExamples {
             "rackSpread: {namespace: NS, clusters: [CLUSTER]}",
             "rackSpread: {apply: NS/cart, clusters: [CLUSTER]}",
             "isolatePod: {" + APP + ", pod: worst}",
+            "freezeOverride: {" + APP + ", reason: INC-42}",
             "podExec: {" + APP + ", command: 'true'}",
             "clusterFailover: {from: west, to: CLUSTER, namespaces: [NS]}",
             "clusterFailover: {from: west, to: CLUSTER, namespaces: [shop2, NS]}");

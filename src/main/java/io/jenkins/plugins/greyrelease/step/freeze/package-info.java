@@ -1,0 +1,2 @@
+/** The step {@code freezeOverride}. */
+package io.jenkins.plugins.greyrelease.step.freeze;
