@@ -72,7 +72,11 @@ record GroupRollback(GroupState state, GroupGoals goals) {
         Optional<Lane> lane =
                 Lane.of(members.stream().filter(MemberCluster::hasPods).toList(), goals);
         boolean isBlocked = members.stream().anyMatch(MemberCluster::isBlocked);
-        if (lane.isPresent() && !isBlocked && isHalfPromoted(members)) {
+        // After an outage, each member acts on its goal as soon as it reconnects, so the goals must keep the lane's
+        // order.
+        boolean keepsLane = members.stream()
+                .noneMatch(each -> each.isBlocked() && !each.progress().unreachable());
+        if (lane.isPresent() && keepsLane && isHalfPromoted(members)) {
             // Some members no longer have old pods, so only the new version is complete.
             new StageDecision(state, stage, members, goals).promote();
             return false;
@@ -92,7 +96,7 @@ record GroupRollback(GroupState state, GroupGoals goals) {
                 goals.set(each, back(each));
             }
         }
-        revert(members, lane.filter(each -> !isBlocked && isWhole(each)));
+        revert(members, lane.filter(each -> keepsLane && isWhole(each)));
         return !isBlocked && members.stream().anyMatch(MemberCluster::hasLeftOldVersion);
     }
 
