@@ -35,8 +35,9 @@ def describe(log: str) -> list[str]:
     writes = _writes(_mask(log))
     lines = []
     followers = {_selector(write) for write in writes if 'grey-release/leader' in json.dumps(write['after'])}
-    for place in sorted({_place(write, followers) for write in writes}):
-        own = [write for write in writes if _place(write, followers) == place]
+    members = sorted({write['name'] for write in writes if 'grey-release/group' in json.dumps(write['after'])})
+    for place in sorted({_place(write, followers, members) for write in writes}):
+        own = [write for write in writes if _place(write, followers, members) == place]
         lines += _changes([write for write in own if not _is_history(write)])
         lines += _replica_turns(own)
         # Events are appended in the background, so only the last state of a history is independent of timing
@@ -53,7 +54,7 @@ def _writes(log: str) -> list[dict[str, Any]]:
 
 
 def _mask(log: str) -> str:
-    log = _number(log, r'"(?:grey-release/release|move\.grey-release/[\w-]+)":"(\w+)"', 'ID')
+    log = _number(log, r'"(?:grey-release/release|grey-release/group|move\.grey-release/[\w-]+)":"(\w+)"', 'ID')
     # A rehearsal does not pack the real files into images and build contexts
     if 'sha256:' in log or 'grey-build-' in log:
         log = _number(log, r'(?:sha256:|grey-build-|plan |")([0-9a-f]{16,64})\b', 'HASH')
@@ -86,12 +87,13 @@ def _is_history(write: dict[str, Any]) -> bool:
     return write['kind'] == 'ConfigMap' and 'events.jsonl' in (write['after'] or write['before']).get('data', {})
 
 
-def _place(write: dict[str, Any], followers: set[str]) -> tuple[str, str, str]:
+def _place(write: dict[str, Any], followers: set[str], members: list[str]) -> tuple[str, str, str]:
     """Returns the group within which order matters.
 
     Clusters, namespaces and ReplicaSets are written concurrently. So are the Deployments that follow an app, which are
     given by their selectors, and the other objects of a set of manifests. A GitOps controller can apply a commit before
-    or after the release records that its command has succeeded.
+    or after the release records that its command has succeeded. The members of a release group, which are given by
+    their names, are written concurrently too.
     """
     group = ''
     if _command(write['before']) != _command(write['after']) and '.succeeded.' in _command(write['after']):
@@ -100,7 +102,8 @@ def _place(write: dict[str, Any], followers: set[str]) -> tuple[str, str, str]:
         group = _selector(write) if _selector(write) in followers else ''
     elif write['kind'] == 'ReplicaSet' or 'grey-release/applied-by' in json.dumps(write):
         group = f'{write["kind"]}/{write["name"]}'
-    return write['cluster'], write['namespace'] or '', group
+    member = next((name for name in members if re.search(rf'\b{name}\b', write['name'])), '')
+    return write['cluster'], write['namespace'] or '', member + group
 
 
 def _command(state: dict[str, Any] | None) -> str:

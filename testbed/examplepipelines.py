@@ -78,6 +78,7 @@ def complete(text: str) -> str:
         text = f"canaryBatch(app: 'cart', namespace: 'shop', image: '{IMAGE}', batches: [1, 'rest']) {{ }}\n{text}"
     if 'topology.example/rack' in text and 'nodeLabels' not in text:
         text = f"nodeLabels file: 'nodes.csv', columns: ['rack=topology.example/rack'], apply: true\n{text}"
+        text = f'node {{\n{text}}}\n'
     if re.search(r'''\b(sh ['"]|file:|artifact:)''', text) and not re.search(r'\b(node|pipeline) \{', text):
         text = f'node {{\n{text}}}\n'
     for base in re.findall(r"\bbuildImage\([^)]*type: '(\w+)'", text):
