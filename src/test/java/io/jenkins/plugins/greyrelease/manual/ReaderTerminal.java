@@ -32,8 +32,12 @@ final class ReaderTerminal implements AutoCloseable {
     }
 
     void run(String command) throws Exception {
-        assertThat(command).as("shell syntax is not interpreted").doesNotContainPattern("[|&;<>$'\"\\\\]");
-        List<String> words = List.of(command.split(" +"));
+        assertThat(command.replaceAll(" '[^']*'", ""))
+                .as("shell syntax is not interpreted")
+                .doesNotContainPattern("[|&;<>$'\"\\\\]");
+        List<String> words = Manual.matches("('[^']*'|\\S+)", command).stream()
+                .map(word -> word.replace("'", ""))
+                .toList();
         List<String> args = words.subList(1, words.size());
         switch (words.get(0)) {
             case "./grey", "grey" -> grey(args);
@@ -137,13 +141,14 @@ final class ReaderTerminal implements AutoCloseable {
     private List<String> connected(List<String> printed) throws IOException {
         String kubeconfig = fleet().kubeconfig();
         List<String> args = new ArrayList<>(localized(printed));
+        int options = printed.get(0).equals("freeze") ? 2 : 1;
         if (printed.contains("--kubeconfig")) {
             args.set(args.indexOf("--kubeconfig") + 1, kubeconfig);
         } else {
-            args.addAll(1, List.of("--kubeconfig", kubeconfig));
+            args.addAll(options, List.of("--kubeconfig", kubeconfig));
         }
         if (!printed.contains("--fleet") && !printed.contains("--context")) {
-            args.addAll(1, List.of("--fleet", shell.path("fleet.yaml").toString()));
+            args.addAll(options, List.of("--fleet", shell.path("fleet.yaml").toString()));
         }
         return args;
     }
