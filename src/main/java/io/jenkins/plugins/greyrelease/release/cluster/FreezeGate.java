@@ -83,7 +83,7 @@ final class FreezeGate {
      */
     RolloutGoal admit(RolloutGoal goal, AppObjects app, Supplier<List<AppObjects>> followers, Duration requestedAt) {
         FreezeDecision decision = new FreezeDecision(app, settings);
-        int starting = !decision.starts(goal, followers)
+        int starting = shared.isRollingBack() || !decision.starts(goal, followers)
                 ? NOTHING
                 : goal instanceof RolloutGoal.Grow grow ? grow.batch() : PROMOTION;
         if (starting != pending) {

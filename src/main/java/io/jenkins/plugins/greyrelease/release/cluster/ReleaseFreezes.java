@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /**
  * What the clusters of one release share about freezes. Clusters that go through their waves together all wait if one
@@ -18,10 +19,12 @@ import java.util.Set;
 public final class ReleaseFreezes {
     private final ReleaseSpec spec;
     private final FreezeReader reader;
+    private final BooleanSupplier isRollingBack;
     private final Set<String> waiting = new HashSet<>();
     private final Set<Runnable> listeners = new LinkedHashSet<>();
 
-    public ReleaseFreezes(ReleaseSpec spec, ProcessContext process) {
+    public ReleaseFreezes(ReleaseSpec spec, ProcessContext process, BooleanSupplier isRollingBack) {
+        this.isRollingBack = isRollingBack;
         this.spec = spec;
         this.reader = new FreezeReader(spec, process.strategy(spec), process.scheduler());
     }
@@ -32,6 +35,11 @@ public final class ReleaseFreezes {
 
     public FreezeReader reader() {
         return reader;
+    }
+
+    /** The rollback of a traffic lane can first have to complete a promotion, which no freeze may block. */
+    boolean isRollingBack() {
+        return isRollingBack.getAsBoolean();
     }
 
     /** Whether a frozen cluster keeps the other clusters from their next batch. */

@@ -1,6 +1,8 @@
 package io.jenkins.plugins.greyrelease.release.fleet;
 
 import io.jenkins.plugins.greyrelease.release.Release;
+import io.jenkins.plugins.greyrelease.release.Release.Command;
+import java.util.Optional;
 
 /** What a member's release leaves to its group. All calls are made on the group's executor. */
 interface GroupControl {
@@ -13,4 +15,7 @@ interface GroupControl {
 
     /** Executes a command for all members. See {@link ReleaseCommands#execute}. */
     String execute(Release.Command command, String by);
+
+    /** Runs {@code execute} once all members have read the freezes that the command depends on. */
+    void submit(Optional<Command> command, Runnable execute);
 }

@@ -8,6 +8,7 @@ import io.jenkins.plugins.greyrelease.release.decide.FleetActions;
 import io.jenkins.plugins.greyrelease.release.decide.FleetState;
 import io.jenkins.plugins.greyrelease.release.decide.MemberCluster;
 import io.jenkins.plugins.greyrelease.release.decide.WaveGroup;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -18,6 +19,7 @@ record GroupMemberRelease(
         FleetTracker tracker,
         Map<String, ClusterRollout> rollouts,
         ReleaseCommands commands,
+        FrozenCommands freezes,
         TrafficShifts shifts,
         EventPublisher publisher) {
 
@@ -34,6 +36,14 @@ record GroupMemberRelease(
         return rollouts.values().stream()
                 .filter(each -> !each.context().alreadyReleased())
                 .map(tracker::asMember);
+    }
+
+    /** Returns the clusters in which the member is going through its batches. */
+    List<String> startedClusters() {
+        return clusters()
+                .filter(each -> each.started() > 0 && !tracker.isKept(each.cluster()))
+                .map(MemberCluster::cluster)
+                .toList();
     }
 
     /** Whether the member rolls back, or has found that an earlier process started to. */

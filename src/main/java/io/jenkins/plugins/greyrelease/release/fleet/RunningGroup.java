@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /**
@@ -198,14 +199,33 @@ final class RunningGroup implements GroupControl {
     }
 
     @Override
+    public void submit(Optional<Command> command, Runnable execute) {
+        AtomicInteger pending = new AtomicInteger(members.size());
+        members.values().forEach(each -> each.freezes().submit(command, () -> {
+            if (pending.decrementAndGet() == 0) {
+                execute.run();
+            }
+        }));
+    }
+
+    @Override
     public String execute(Command command, String by) {
         if (closed) {
             throw new ReleaseCommands.Refused("release " + group.release() + " is about to end");
         }
         align();
         changed();
+        String name =
+                "release " + group.release() + " of group " + group.layout().name();
         if (command == Command.NEXT && state().intent() == Intent.FORWARD) {
-            return next(by);
+            members.values()
+                    .forEach(each -> each.freezes().require("skip the check of " + name, each.startedClusters()));
+            return next(name, by);
+        }
+        if (command == Command.PROMOTE_NOW && state().intent() == Intent.FORWARD) {
+            // No member may accept a promotion that another one rejects.
+            members.values().forEach(each -> each.freezes()
+                    .require("promote " + name, each.rollouts().keySet()));
         }
         List<String> answers = new ArrayList<>();
         List<ReleaseCommands.Refused> refusals = new ArrayList<>();
@@ -223,17 +243,20 @@ final class RunningGroup implements GroupControl {
         return answers.get(0);
     }
 
-    private String next(String by) {
+    private String next(String name, String by) {
         if (state().pause().isPresent()) {
             members.values().forEach(each -> each.tracker().resume(by));
         }
         checks.skip(by);
-        return "release " + group.release() + " of group " + group.layout().name()
-                + " is skipping the check of its current batch. Later batches will be checked as planned";
+        return name + " is skipping the check of its current batch. Later batches will be checked as planned";
     }
 
     /** Like {@link #execute}, but answers a pause only when it has been written to the clusters. */
     void command(Command command, String by, CompletableFuture<String> answer) {
+        submit(Optional.of(command), () -> answer(command, by, answer));
+    }
+
+    private void answer(Command command, String by, CompletableFuture<String> answer) {
         try {
             String sentence = execute(command, by);
             CompletableFuture<Void> done = new CompletableFuture<>();

@@ -80,7 +80,8 @@ final class RunningRelease {
         this.checks = new BatchChecks(parts.hooks(), parts.serial());
         this.shifts = new TrafficShifts(tracker, rollouts);
         this.interrupted = open.attached() ? parts.hooks().lastStartedCheck() : Optional.empty();
-        ReleaseFreezes freezes = new ReleaseFreezes(spec, parts.process());
+        ReleaseFreezes freezes =
+                new ReleaseFreezes(spec, parts.process(), () -> tracker.state().intent() == Intent.BACK);
         this.frozenCommands = new FrozenCommands(parts, tracker, rollouts, freezes.reader());
         this.commands = new ReleaseCommands(tracker, checks, spec, release, frozenCommands);
         this.labelCommands = new LabelCommands(parts, tracker, commands, rollouts);
@@ -123,7 +124,8 @@ final class RunningRelease {
 
     /** Returns the parts that a release group controls. */
     GroupMemberRelease asMember() {
-        return new GroupMemberRelease(this, release, tracker, rollouts, commands, shifts, parts.publisher());
+        return new GroupMemberRelease(
+                this, release, tracker, rollouts, commands, frozenCommands, shifts, parts.publisher());
     }
 
     /** One line per cluster. Thread-safe. */
@@ -331,10 +333,12 @@ final class RunningRelease {
             if (!closed) {
                 // Queue the command, because this callback runs in the middle of a reconciliation that must finish
                 // first.
-                parts.serial()
-                        .execute(() -> frozenCommands.submit(
-                                CommandLabel.read(label).map(CommandLabel::command),
-                                () -> onCommandLabel(cluster, label)));
+                Optional<Command> command = CommandLabel.read(label).map(CommandLabel::command);
+                Runnable execute = () -> onCommandLabel(cluster, label);
+                parts.serial().execute(() -> parts.group()
+                        .ifPresentOrElse(
+                                group -> group.submit(command, execute),
+                                () -> frozenCommands.submit(command, execute)));
             }
         }
 
