@@ -22,6 +22,12 @@ public final class CanaryDeployment {
     /** The annotation that stops Argo CD from pruning the canary, which is not in the Git repository. */
     static final String SYNC_OPTIONS = "argocd.argoproj.io/sync-options";
 
+    /**
+     * The value that turns off the Progressing condition, which costs the rate-limited deployment controller extra
+     * status updates. The release enforces its own deadline in {@link CanaryHealth}.
+     */
+    private static final int NO_PROGRESS_DEADLINE = Integer.MAX_VALUE;
+
     private static final String INSTANCE = "app.kubernetes.io/instance";
     private static final List<String> OWNED_PREFIXES = List.of(
             "kubectl.kubernetes.io/",
@@ -58,6 +64,9 @@ public final class CanaryDeployment {
         Map<String, String> annotations =
                 allowed(stable.getMetadata().getAnnotations(), stable.getSpec().getSelector());
         annotations.put(SYNC_OPTIONS, "Prune=false");
+        // The deployment controller would otherwise store this value in an extra status update. It never copies the
+        // annotation to a ReplicaSet, so the app's rollout history is not affected.
+        annotations.put(Deployments.REVISION, "1");
         if (HoldState.of(stable) != HoldState.NONE) {
             // If Argo CD tracks objects by a label of the selector, it would otherwise report the app as OutOfSync.
             annotations.put("argocd.argoproj.io/compare-options", "IgnoreExtraneous");
@@ -77,6 +86,7 @@ public final class CanaryDeployment {
                 .withReplicas(0)
                 .withPaused(null)
                 .withMinReadySeconds((int) settings.minReady().toSeconds())
+                .withProgressDeadlineSeconds(NO_PROGRESS_DEADLINE)
                 .withTemplate(settings.template())
                 .endSpec()
                 .build();

@@ -56,6 +56,24 @@ class CanaryDeploymentTest {
     }
 
     @Test
+    void hasNoProgressDeadlineEvenIfStableHasOne() {
+        MinimalCluster world = MinimalCluster.of(3, "cart:v1");
+        world.edit("cart", d -> d.editSpec().withProgressDeadlineSeconds(120).endSpec());
+        // Kubernetes turns off the Progressing condition only for exactly this value.
+        assertThat(canary(world).getSpec().getProgressDeadlineSeconds()).isEqualTo(2147483647);
+    }
+
+    @Test
+    void startsAtRevisionOneRegardlessOfTheStableRevision() {
+        MinimalCluster world = MinimalCluster.of(3, "cart:v1");
+        world.edit("cart", d -> d.editMetadata()
+                .addToAnnotations("deployment.kubernetes.io/revision", "7")
+                .endMetadata());
+        assertThat(canary(world).getMetadata().getAnnotations())
+                .containsEntry("deployment.kubernetes.io/revision", "1");
+    }
+
+    @Test
     void omitsOwnershipMetadataOfOtherControllers() {
         MinimalCluster world = MinimalCluster.of(3, "cart:v1");
         world.edit("cart", d -> d.editMetadata()
@@ -81,7 +99,7 @@ class CanaryDeploymentTest {
                 .filteredOn(key -> !key.startsWith("grey-release/"))
                 .containsExactlyInAnyOrder("app", "team");
         assertThat(canary.getMetadata().getAnnotations())
-                .containsOnlyKeys("contact", "argocd.argoproj.io/sync-options");
+                .containsOnlyKeys("contact", "argocd.argoproj.io/sync-options", "deployment.kubernetes.io/revision");
         assertThat(canary.getMetadata().getOwnerReferences()).isEmpty();
         assertThat(canary.getMetadata().getFinalizers()).isEmpty();
     }
