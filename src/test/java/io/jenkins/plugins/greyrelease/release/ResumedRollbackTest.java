@@ -3,6 +3,7 @@ package io.jenkins.plugins.greyrelease.release;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jenkins.plugins.greyrelease.kube.Kind;
+import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.simulator.fault.ControllerProcess;
 import io.jenkins.plugins.greyrelease.simulator.fault.ControllerProcess.CrashPoint;
 import java.util.concurrent.CompletableFuture;
@@ -20,7 +21,13 @@ class ResumedRollbackTest {
         rig.end(rig.start(rig.specs("cart", Rig.rest()).clusters(A).build()));
         ControllerProcess process = new ControllerProcess();
         rig.judge = batch -> {
-            process.dieAt(call -> call.write() && call.kind().equals(Kind.DEPLOYMENT), 2, CrashPoint.values()[0]);
+            // Die at the first write after the rollback is recorded, however many attempts the recording needs.
+            process.dieAt(
+                    call -> call.write()
+                            && call.kind().equals(Kind.DEPLOYMENT)
+                            && Workloads.rollsBackEverywhere(rig.stable(B, "cart")),
+                    1,
+                    CrashPoint.BEFORE);
             return CompletableFuture.completedFuture(new ReleaseHooks.Verdict.Rejected("errors"));
         };
 
