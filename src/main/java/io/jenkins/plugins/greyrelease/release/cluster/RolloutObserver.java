@@ -2,6 +2,7 @@ package io.jenkins.plugins.greyrelease.release.cluster;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.jenkins.plugins.greyrelease.kube.Cluster;
 import io.jenkins.plugins.greyrelease.release.snapshot.AppSnapshot;
 import io.jenkins.plugins.greyrelease.release.snapshot.PodCounts;
 import io.jenkins.plugins.greyrelease.release.snapshot.WorkloadModel;
@@ -13,6 +14,7 @@ import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.release.traffic.AppRoutes;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 
 /**
  * Extracts the desired pod count, the rollback label and command labels from each snapshot of a cluster, and reports
@@ -24,6 +26,8 @@ final class RolloutObserver {
     private final WorkloadModel model;
     private final RolloutSettings settings;
     private final RolloutListener listener;
+    private final Cluster cluster;
+    private final Executor serial;
     private volatile AppSnapshot last;
     private ObjectMeta newest;
     private int desired = -1;
@@ -31,7 +35,10 @@ final class RolloutObserver {
     private boolean rollbackReported;
     private String lastCommand = "";
 
-    RolloutObserver(WorkloadModel model, RolloutSettings settings, RolloutListener listener) {
+    RolloutObserver(
+            WorkloadModel model, RolloutSettings settings, RolloutListener listener, Cluster cluster, Executor serial) {
+        this.cluster = cluster;
+        this.serial = serial;
         this.model = model;
         this.settings = settings;
         this.listener = listener;
@@ -68,9 +75,28 @@ final class RolloutObserver {
         // every command label unique.
         if (!command.isEmpty() && !command.equals(lastCommand)) {
             lastCommand = command;
-            listener.commandReceived(command);
+            reportUnlessWithdrawn(command, seen.stable().orElseThrow());
         }
         listener.observed();
+    }
+
+    /**
+     * After an outage, a watch replays old events, which can show a command that its sender has withdrawn since. If the
+     * workload cannot be read, the command is reported, because it could be a rollback.
+     */
+    private void reportUnlessWithdrawn(String command, HasMetadata cached) {
+        cluster.get(model.kind(), settings.namespace(), settings.app())
+                .whenComplete((live, failure) -> serial.execute(() -> {
+                    if (failure != null || !isWithdrawn(cached, live)) {
+                        listener.commandReceived(command);
+                    }
+                }));
+    }
+
+    /** A command label also disappears together with the lock, or when another command replaces it. */
+    private static boolean isWithdrawn(HasMetadata cached, HasMetadata live) {
+        return Workloads.label(live, ReleaseLabels.ASKED).isEmpty()
+                && Workloads.label(live, ReleaseLabels.RELEASE).equals(Workloads.label(cached, ReleaseLabels.RELEASE));
     }
 
     /**

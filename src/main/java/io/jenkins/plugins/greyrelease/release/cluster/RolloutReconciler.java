@@ -122,7 +122,7 @@ final class RolloutReconciler {
         this.lockout = dependencies.lockout();
         this.backoff = new Backoff(process.ids(), Duration.ofMillis(200), Duration.ofSeconds(30));
         this.reachability = new ClusterReachability(scheduler, serial, listener);
-        this.observer = new RolloutObserver(strategy, settings, listener);
+        this.observer = new RolloutObserver(strategy, settings, listener, cluster, serial);
         this.gateways = new GatewayProbes(cluster, scheduler, serial, this::reconcile);
         progress.reset(scheduler.elapsed());
         this.changes = new Debouncer(scheduler, serial, this::changed);

@@ -24,13 +24,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests how a process sends commands to a release that it does not own. The process sends a command by setting a label
  * on the Deployment.
  */
 class RemoteCommandTest {
-    private final Rig rig = new Rig(71, "gd9-a", "gd9-b").app("cart", 3).settled();
+    private Rig rig = new Rig(71, "gd9-a", "gd9-b").app("cart", 3).settled();
     private ReleaseSpec spec = rig.specs("cart", Rig.pods(1), Rig.rest()).build();
     private final CompletableFuture<Verdict> slow = new CompletableFuture<>();
 
@@ -164,8 +166,10 @@ class RemoteCommandTest {
         assertEnds(second, Outcome.ROLLED_BACK, "cart:v1");
     }
 
-    @Test
-    void unresponsiveOwnerIsReportedAndCommandWithdrawn() {
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 71})
+    void unresponsiveOwnerIsReportedAndCommandWithdrawn(int seed) {
+        rig = new Rig(seed, "gd9-a", "gd9-b").app("cart", 3).settled();
         Release release = startUntilFirstCheck();
         ReleasesInProgress.Locked seen = end(ReleasesInProgress.find(
                         rig.fleet(new ControllerProcess()), Rig.NS, "cart", rig.time))
