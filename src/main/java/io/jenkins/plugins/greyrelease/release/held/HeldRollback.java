@@ -50,10 +50,7 @@ record HeldRollback(HeldCluster cluster) {
     }
 
     private ReleasePhase phase() {
-        return cluster.goal() instanceof RolloutGoal.Back back && back.all()
-                        || cluster.app().view().phaseIs(ReleasePhase.BACK_ALL)
-                ? ReleasePhase.BACK_ALL
-                : ReleasePhase.BACK;
+        return cluster.app().view().rollbackPhase(cluster.goal());
     }
 
     /** The next action if the app is not locked. A command such as {@code kubectl replace} removes the labels. */

@@ -13,7 +13,6 @@ import io.jenkins.plugins.greyrelease.release.snapshot.AppSnapshot;
 import io.jenkins.plugins.greyrelease.release.snapshot.RolloutView;
 import io.jenkins.plugins.greyrelease.release.state.ObjectsStage;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
-import io.jenkins.plugins.greyrelease.release.state.ReleasePhase;
 import io.jenkins.plugins.greyrelease.release.state.RolloutSettings;
 import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
@@ -155,7 +154,7 @@ public final class LockstepDecision {
                         LockDecision.lock(
                                         view.edit(),
                                         view,
-                                        rollbackPhase(),
+                                        view.rollbackPhase(view.goal()),
                                         view.requested().stable())
                                 .writeLive("locking " + view.settings().title()
                                         + " again, to roll back the other objects"),
@@ -191,7 +190,7 @@ public final class LockstepDecision {
         if (!view.settings().revert() && !view.rollsBack()) {
             // Record the rollback first. After a crash, the release must not continue with restored objects.
             return view.edit()
-                    .label(ReleaseLabels.PHASE, rollbackPhase().label())
+                    .label(ReleaseLabels.PHASE, view.rollbackPhase(view.goal()).label())
                     .without(ReleaseLabels.PAUSED)
                     .write("rolling back release " + mark.release() + " of " + mark.app());
         }
@@ -214,10 +213,6 @@ public final class LockstepDecision {
                 .map(each -> each.follower().fields().named())
                 .toList();
         return restore().afterPods().or(() -> restore().report(left)).orElseGet(() -> withFields(own, true));
-    }
-
-    private ReleasePhase rollbackPhase() {
-        return view.goal() instanceof RolloutGoal.Back back && back.all() ? ReleasePhase.BACK_ALL : ReleasePhase.BACK;
     }
 
     /** Moves all Deployments at once. Only the app's promotion waits, because it cannot be interrupted. */

@@ -99,6 +99,16 @@ public interface RolloutView {
         return phase.label().equals(stableLabel(ReleaseLabels.PHASE));
     }
 
+    /**
+     * Returns the phase that a rollback towards the goal records: {@code BACK_ALL} if the whole release rolls back, or
+     * {@code BACK} if only this cluster does.
+     */
+    default ReleasePhase rollbackPhase(RolloutGoal wanted) {
+        return wanted instanceof RolloutGoal.Back back && back.all() || phaseIs(ReleasePhase.BACK_ALL)
+                ? ReleasePhase.BACK_ALL
+                : ReleasePhase.BACK;
+    }
+
     /** Whether the release is being rolled back in this cluster. */
     default boolean rollsBack() {
         return phaseIs(ReleasePhase.BACK) || phaseIs(ReleasePhase.BACK_ALL);

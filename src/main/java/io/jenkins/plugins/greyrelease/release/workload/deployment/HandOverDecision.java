@@ -91,7 +91,7 @@ final class HandOverDecision {
     private static RolloutAction abandon(DeploymentView view, String reason) {
         return DeploymentEdit.of(view.stable())
                 .label(ReleaseLabels.STEP, "")
-                .label(ReleaseLabels.PHASE, RollbackDecision.phase(view).label())
+                .label(ReleaseLabels.PHASE, view.rollbackPhase(view.goal()).label())
                 .paused(false)
                 .replicas(view.desired())
                 .eventKind(ReleaseEvent.Kind.HANDOVER)

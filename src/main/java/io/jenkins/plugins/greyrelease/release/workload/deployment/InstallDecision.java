@@ -158,7 +158,7 @@ record InstallDecision(DeploymentView view) implements WorkloadDecision {
 
     @Override
     public RolloutAction rollBack() {
-        ReleasePhase phase = RollbackDecision.phase(view);
+        ReleasePhase phase = view.rollbackPhase(view.goal());
         if (view.stableSpec() > 0 || !view.phaseIs(phase)) {
             return DeploymentEdit.of(view.stable())
                     .label(ReleaseLabels.PHASE, phase.label())

@@ -17,7 +17,7 @@ import java.util.Optional;
 record RecreateRollback(DeploymentView view) {
 
     RolloutAction next() {
-        ReleasePhase phase = RollbackDecision.phase(view);
+        ReleasePhase phase = view.rollbackPhase(view.goal());
         if (!view.phaseIs(phase)) {
             return view.edit()
                     .label(ReleaseLabels.PHASE, phase.label())

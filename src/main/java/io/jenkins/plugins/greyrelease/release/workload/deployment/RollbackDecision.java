@@ -8,7 +8,6 @@ import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction.Stop;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction.Wait;
-import io.jenkins.plugins.greyrelease.release.action.RolloutGoal;
 import io.jenkins.plugins.greyrelease.release.snapshot.DrainReservation;
 import io.jenkins.plugins.greyrelease.release.snapshot.PodState;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
@@ -35,7 +34,7 @@ final class RollbackDecision {
 
     /** Returns the next action that is needed to restore the old template. */
     static RolloutAction next(DeploymentView view) {
-        Optional<RolloutAction> started = start(view, phase(view));
+        Optional<RolloutAction> started = start(view, view.rollbackPhase(view.goal()));
         if (started.isPresent()) {
             return started.get();
         }
@@ -43,16 +42,6 @@ final class RollbackDecision {
                 .or(() -> leftovers(view))
                 .or(() -> awaitStable(view))
                 .orElseGet(() -> CleanupDecision.next(view));
-    }
-
-    /**
-     * Returns the phase to record: {@code BACK_ALL} if the whole release rolls back, or {@code BACK} if only this
-     * cluster does.
-     */
-    static ReleasePhase phase(DeploymentView view) {
-        return view.goal() instanceof RolloutGoal.Back back && back.all() || view.phaseIs(ReleasePhase.BACK_ALL)
-                ? ReleasePhase.BACK_ALL
-                : ReleasePhase.BACK;
     }
 
     private static Optional<RolloutAction> start(DeploymentView view, ReleasePhase phase) {

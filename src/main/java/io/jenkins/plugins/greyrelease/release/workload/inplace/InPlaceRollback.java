@@ -4,7 +4,6 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction;
-import io.jenkins.plugins.greyrelease.release.action.RolloutGoal;
 import io.jenkins.plugins.greyrelease.release.action.WorkloadEdit;
 import io.jenkins.plugins.greyrelease.release.decide.LockDecision;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
@@ -21,10 +20,10 @@ record InPlaceRollback(InPlaceRollout rollout) {
 
     RolloutAction next() {
         InPlaceView view = view();
-        boolean all = view.goal() instanceof RolloutGoal.Back back && back.all();
-        if (!view.rollsBack() || all && !view.phaseIs(ReleasePhase.BACK_ALL)) {
+        ReleasePhase phase = view.rollbackPhase(view.goal());
+        if (!view.phaseIs(phase)) {
             return view.edit()
-                    .label(ReleaseLabels.PHASE, (all ? ReleasePhase.BACK_ALL : ReleasePhase.BACK).label())
+                    .label(ReleaseLabels.PHASE, phase.label())
                     .without(ReleaseLabels.PAUSED)
                     .write("rolling back release " + view.settings().release() + " of "
                             + view.settings().app());
