@@ -95,6 +95,8 @@ class TidyTest {
             Matcher matcher = METHOD_START.matcher(lines.get(start));
             if (!lines.get(start).contains("(")
                     || lines.get(start).endsWith(";")
+                    // The signature of a deprecated method is part of the extension API, and cannot change.
+                    || start > 0 && lines.get(start - 1).endsWith("@Deprecated")
                     || lines.get(start).contains(" record ")
                     || lines.get(start).contains(" new ")
                     || lines.get(start).contains(" return ")

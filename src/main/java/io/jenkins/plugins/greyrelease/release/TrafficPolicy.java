@@ -56,6 +56,34 @@ public record TrafficPolicy(
         usersShare = List.copyOf(usersShare);
     }
 
+    /** @deprecated kept for compiled extensions; use {@link #of} */
+    @Deprecated
+    public TrafficPolicy(
+            boolean setsRoutes,
+            List<String> routes,
+            List<Integer> weights,
+            List<String> match,
+            String usersBy,
+            boolean hexadecimal,
+            boolean usersHashed,
+            List<Integer> usersShare,
+            int mirror,
+            boolean switches) {
+        this(
+                setsRoutes,
+                routes,
+                weights,
+                match,
+                usersBy,
+                hexadecimal,
+                usersHashed,
+                usersShare,
+                mirror,
+                switches,
+                "",
+                "");
+    }
+
     /** Returns the policy of an app that gets only the marked requests of a lane, until it is promoted. */
     public static TrafficPolicy following(String lane, List<String> routes) {
         List<String> match = List.of("header " + LANE_HEADER + ": " + lane);
