@@ -1,6 +1,7 @@
 package io.jenkins.plugins.greyrelease.release.fleet;
 
 import io.jenkins.plugins.greyrelease.release.IfBusyChoice;
+import io.jenkins.plugins.greyrelease.release.ReleaseResult;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.decide.FleetState;
 import io.jenkins.plugins.greyrelease.release.preflight.ConflictingRelease;
@@ -69,6 +70,16 @@ final class GroupOpener {
 
     void exclude(List<ExcludedCluster> clusters) {
         excluded.addAll(clusters);
+    }
+
+    /** See {@link ReleaseOpener#withAbandoned}. */
+    ReleaseResult withAbandoned(ReleaseResult result) {
+        ReleaseResult extended = result;
+        for (ReleaseOpener opener :
+                current.map(attempt -> attempt.openers.values()).orElse(List.of())) {
+            extended = opener.withAbandoned(extended);
+        }
+        return extended;
     }
 
     void close() {

@@ -250,8 +250,8 @@ final class GroupRelease implements Release {
             members().forEach(each -> log.redact(each.tracker().reason()));
             publisher.end(all, complete, cluster -> Optional.empty());
         }
-        result.complete(
-                new ReleaseResult(all.release(), outcome, all.image(), all.planHash(), all.clusters(), complete));
+        result.complete(opener.withAbandoned(
+                new ReleaseResult(all.release(), outcome, all.image(), all.planHash(), all.clusters(), complete)));
     }
 
     /** Nothing more is written after a bug in this program. A new run resumes from the clusters' labels. */

@@ -49,6 +49,9 @@ final class ReleaseOpener {
     /** How long a rollback waits before its final retry of unreachable clusters. */
     private static final Duration ROLLBACK_RETRY_DELAY = Duration.ofSeconds(10);
 
+    private static final String NOT_CHECKED =
+            "the cluster is unreachable. If an earlier run left an unfinished release there, that release is still open";
+
     private final ProcessContext process;
     private final ReleaseSpec spec;
     private final ReleaseHooks hooks;
@@ -304,8 +307,15 @@ final class ReleaseOpener {
         String problems = Message.list(unanswered.problems()).text();
         isInProgress |= unanswered.inProgress();
         if (pendingCommands.stopped() && !isInProgress) {
-            callback.refuse(Message.of(
-                    "status.stopped-early", "stopped by {0} before anything was changed", pendingCommands.by()));
+            unanswered.clusters().forEach(cluster -> abandoned.put(cluster, NOT_CHECKED));
+            Message stopped = Message.of(
+                    "status.stopped-early", "stopped by {0} before anything was changed", pendingCommands.by());
+            callback.refuse(
+                    unanswered.clusters().isEmpty()
+                            ? stopped
+                            : Message.list(List.of(
+                                    stopped,
+                                    Message.plain(String.join(", ", unanswered.clusters()) + ": " + NOT_CHECKED))));
             return;
         }
         if (!isInProgress && ++attempts >= MAX_ATTEMPTS) {

@@ -270,11 +270,26 @@ class GroupPropertiesTest {
                         : rig.start(process, spec);
                 rig.until(() -> current.result().isDone() || !process.alive());
                 if (process.alive()) {
-                    return current.result().join();
+                    return afterOutage(current.result().join());
                 }
                 steps.add("died");
                 rig.time.advance(Duration.ofSeconds(group.isAnyLocked() ? random.nextInt(60) : 300));
             }
+        }
+
+        /** A run that is stopped before it reaches a cluster must list it as open. The user then rolls back. */
+        private ReleaseResult afterOutage(ReleaseResult result) {
+            if (result.outcome() != Outcome.REFUSED || !group.isAnyLocked()) {
+                return result;
+            }
+            assertThat(result.clusters())
+                    .filteredOn(each -> each.ended() == ReleaseResult.Ended.UNREACHABLE)
+                    .extracting(ReleaseResult.ClusterResult::cluster)
+                    .containsAll(group.clusters.stream()
+                            .filter(cluster -> group.members().stream().anyMatch(app -> group.isLocked(cluster, app)))
+                            .toList());
+            steps.add("stopped during the outage");
+            return rig.end(rollBack(new ControllerProcess(), group.clusters, List.of()));
         }
 
         /** Takes the group over as {@code grey rollback} does, through any locked member. */
