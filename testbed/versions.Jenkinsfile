@@ -36,6 +36,14 @@ parallel(
     }
     attempt('rollback') { rollback(app: 'search', namespace: 'shop', clusters: one) }
   },
+  group: {
+    attempt('releaseGroup') {
+      releaseGroup(name: 'checkout', namespace: 'shop', clusters: one, batches: [1, 'rest'],
+          stages: [[[app: 'stock', image: 'stock:2']], [[app: 'price', image: 'price:2']]]) {
+        echo 'checked'
+      }
+    }
+  },
   policies: {
     attempt('rackSpread') {
       rackSpread(apply: 'shop/mail', clusters: one, label: 'topology.kubernetes.io/zone', batches: ['rest'])
