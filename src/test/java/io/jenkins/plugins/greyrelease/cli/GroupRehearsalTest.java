@@ -149,7 +149,6 @@ class GroupRehearsalTest {
             strings = {
                 "load=x3",
                 "edit=scale=5",
-                "node-loss",
                 "errors=500@batch:1",
                 "slow-writes=12s",
                 "cluster-down=b@batch:2+10m",
@@ -162,6 +161,12 @@ class GroupRehearsalTest {
 
         assertThat(rehearse(ExitCodes.OK, pipeline, "--fault", fault))
                 .contains("Every cluster is running its target version");
+    }
+
+    @Test
+    void lostCanaryPodOfOneMemberRollsBackTheGroup() throws IOException {
+        assertThat(rehearse(ExitCodes.FAILED, group(STAGES, "", "sleep 120"), "--fault", "node-loss=3"))
+                .contains("was ready but is no longer ready", "Every cluster is running its previous version");
     }
 
     @Test

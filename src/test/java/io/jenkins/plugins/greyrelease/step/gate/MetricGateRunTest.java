@@ -298,7 +298,7 @@ class MetricGateRunTest {
         host.variables.clear();
         StepOutcome outcome = run(Map.of());
         assertThat(outcome.status()).isEqualTo(Status.REFUSED);
-        assertThat(outcome.message()).contains("Call it inside the block of canaryBatch or blueGreen");
+        assertThat(outcome.message()).contains("Call it inside the block of canaryBatch, blueGreen or releaseGroup");
     }
 
     @Test
