@@ -76,11 +76,10 @@ def complete(text: str) -> str:
         text = f"def image = '{IMAGE}'\n{text}"
     if re.search(r'\bpodExec .*image:', text) and 'canaryBatch' not in text:
         text = f"canaryBatch(app: 'cart', namespace: 'shop', image: '{IMAGE}', batches: [1, 'rest']) {{ }}\n{text}"
-    if 'topology.example/rack' in text and 'nodeLabels' not in text:
-        text = f"nodeLabels file: 'nodes.csv', columns: ['rack=topology.example/rack'], apply: true\n{text}"
-        text = f'node {{\n{text}}}\n'
     if re.search(r'''\b(sh ['"]|file:|artifact:)''', text) and not re.search(r'\b(node|pipeline) \{', text):
         text = f'node {{\n{text}}}\n'
+    if 'topology.example/rack' in text and 'nodeLabels' not in text:
+        text = f"node {{ nodeLabels file: 'nodes.csv', columns: ['rack=topology.example/rack'], apply: true }}\n{text}"
     for base in re.findall(r"\bbuildImage\([^)]*type: '(\w+)'", text):
         text = (f"node {{ buildBaseImage(type: '{base}', definition: 'bases/tomcat', tag: '1', registry: 'test',"
                 f' release: true) }}\n{text}')
