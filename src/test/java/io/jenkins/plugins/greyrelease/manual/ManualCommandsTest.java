@@ -35,7 +35,7 @@ class ManualCommandsTest {
             "./grey capacity --fleet fleet.yaml --apply shop/cart --no-check", CAPACITY_TEST);
 
     private static final Pattern BUILD_OR_BENCHMARK = Pattern.compile(
-            "(mvn |bash \\.ci/run|(RATE=\\d+ )?testbed/|export KUBECONFIG=\\$\\(testbed/|\\./grey bench (release|fleet) ).*");
+            "(mvn |bash \\.ci/run|([A-Z_]+=(\\w+|'[^']*') )*testbed/|export KUBECONFIG=\\$\\(testbed/|\\./grey bench (release|fleet) ).*");
     /**
      * These commands create their own clusters, so each needs to run only once, even if it appears on several pages.
      */
