@@ -255,7 +255,9 @@ public final class RemoteCommand {
         KubeCalls.find(cluster, Kind.LEASE, namespace, ReleaseLabels.objectName(app))
                 .whenComplete((lease, failure) -> serial.execute(() -> {
                     if (failure != null) {
-                        scheduler.after(RETRY_INTERVAL, () -> serial.execute(() -> pollLease(previousVersion)));
+                        if (!result.isDone()) {
+                            scheduler.after(RETRY_INTERVAL, () -> serial.execute(() -> pollLease(previousVersion)));
+                        }
                         return;
                     }
                     String version = lease.map(each -> each.getMetadata().getResourceVersion())
