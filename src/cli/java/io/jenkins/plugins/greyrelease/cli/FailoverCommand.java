@@ -10,15 +10,18 @@ import io.jenkins.plugins.greyrelease.failover.FailoverHooks;
 import io.jenkins.plugins.greyrelease.failover.FailoverPlan;
 import io.jenkins.plugins.greyrelease.failover.FailoverResult;
 import io.jenkins.plugins.greyrelease.failover.FailoverScope;
+import io.jenkins.plugins.greyrelease.failover.WaitingRelease;
 import io.jenkins.plugins.greyrelease.step.failover.ClusterFailoverArgs;
 import io.jenkins.plugins.greyrelease.step.failover.ClusterFailoverRun;
 import io.jenkins.plugins.greyrelease.step.failover.SwitchEnvironment;
+import io.jenkins.plugins.greyrelease.step.failover.WaitingReleaseRollback;
 import java.io.IOException;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -106,14 +109,26 @@ final class FailoverCommand extends FleetCommand {
     /** Prints the failover's output, with timestamps on progress lines. */
     private final class Terminal implements FailoverHooks {
         private final LiveSession session;
+        private final WaitingReleaseRollback rollback;
 
         Terminal(LiveSession session) {
             this.session = session;
+            this.rollback = new WaitingReleaseRollback(
+                    new WaitingReleaseRollback.Caller(
+                            session.person(), session.fleet(), session.proof(), (namespace, names) -> List.of()),
+                    session.scheduler(),
+                    session.ids(),
+                    fleet -> session.newEngine(() -> fleet));
         }
 
         @Override
         public void planned(List<String> lines) {
             lines.forEach(out()::println);
+        }
+
+        @Override
+        public CompletableFuture<String> rollBack(WaitingRelease release, List<String> off, Consumer<String> log) {
+            return rollback.start(release, off, log);
         }
 
         @Override

@@ -17,6 +17,7 @@ import io.jenkins.plugins.greyrelease.runtime.Ids;
 import io.jenkins.plugins.greyrelease.runtime.Message;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import io.jenkins.plugins.greyrelease.runtime.SerialExecutor;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -50,6 +51,7 @@ public final class Failover {
     private final Map<Move, MoveProgress> progress = new LinkedHashMap<>();
     private CompletableFuture<String> confirmation;
     private RequestSwitch requests;
+    private Rollbacks rollbacks;
     private volatile String status = "reading the cluster state";
     private String stoppedBy;
 
@@ -104,6 +106,7 @@ public final class Failover {
     private void stopMoves() {
         if (requests != null) {
             requests.stop();
+            rollbacks.stop();
         }
         runs.forEach(MoveRun::stop);
     }
@@ -122,11 +125,15 @@ public final class Failover {
             end(rejected.get());
         } else if (settings.dryRun()) {
             end(Outcome.DONE, "", plan);
-        } else if (plan.moves().stream().anyMatch(move -> move.transfer().scope() == Scope.GIVER_OFF)) {
+        } else if (needsSourcesOff(plan)) {
             confirmSourcesOff(survey, plan);
         } else {
             execute(survey, plan);
         }
+    }
+
+    private static boolean needsSourcesOff(FailoverPlan plan) {
+        return plan.moves().stream().anyMatch(move -> move.transfer().scope() == Scope.GIVER_OFF);
     }
 
     private void note(SiteSurvey survey) {
@@ -199,6 +206,9 @@ public final class Failover {
         Map<AppKey, List<Move>> byApp = plan.moves().stream()
                 .collect(Collectors.groupingBy(Move::app, LinkedHashMap::new, Collectors.toList()));
         requests = new RequestSwitch(hooks, serial, byApp.keySet(), settings.partly());
+        List<String> off =
+                needsSourcesOff(plan) ? List.copyOf(survey.unreachableGivers().keySet()) : List.of();
+        rollbacks = new Rollbacks(hooks, off, scheduler, serial);
         MoveContext context = new MoveContext(
                 settings,
                 survey.lastTurn().next(ids.next(5)),
@@ -206,12 +216,14 @@ public final class Failover {
                 ids,
                 serial,
                 requests,
+                rollbacks,
                 hooks.holdStarts(),
                 hooks::log,
                 new HashSet<>());
         status = "moving " + CountText.of(byApp.size(), "app");
         plan.moves().forEach(move -> progress.put(move, MoveProgress.of(move, State.MOVING, "")));
         publish(plan);
+        Duration startedAt = scheduler.elapsed();
         List<CompletableFuture<Result>> ends = new ArrayList<>();
         for (List<Move> moves : byApp.values()) {
             MoveRun run = new MoveRun(moves, clusters(moves), context);
@@ -223,6 +235,7 @@ public final class Failover {
             }));
         }
         Futures.all(ends)
+                .thenComposeAsync(all -> rollbacks.finish(timeLeft(startedAt)).thenApply(done -> all), serial)
                 .whenComplete((all, bug) -> serial.execute(() -> {
                     if (bug != null) {
                         result.completeExceptionally(bug);
@@ -235,6 +248,11 @@ public final class Failover {
                     }
                     end(verdict);
                 }));
+    }
+
+    private Duration timeLeft(Duration startedAt) {
+        Duration left = settings.timeout().minus(scheduler.elapsed().minus(startedAt));
+        return left.isNegative() ? Duration.ZERO : left;
     }
 
     private SortedMap<String, Cluster> clusters(List<Move> moves) {

@@ -2,6 +2,7 @@ package io.jenkins.plugins.greyrelease.failover;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /** Callbacks from a failover to its caller. They are never called concurrently. */
 public interface FailoverHooks {
@@ -37,6 +38,17 @@ public interface FailoverHooks {
 
     /** Receives the state of all moves. Called when the moves start, and each time the move of an app ends. */
     default void progress(List<MoveProgress> moves) {}
+
+    /**
+     * Asks the owner of a release to roll it back. If the release has no owner, rolls it back in this process.
+     *
+     * @param off the clusters to exclude from the release, because they are confirmed to be shut down
+     * @param log receives progress messages on any thread
+     * @return a future that completes with an empty string when the owner has received the command or this process has
+     *     finished the rollback, and otherwise with the reason why the release cannot be rolled back. Cancelling the
+     *     future stops a rollback in this process
+     */
+    CompletableFuture<String> rollBack(WaitingRelease release, List<String> off, Consumer<String> log);
 
     /** The user who requested the failover, as shown in the app's history. */
     String by();

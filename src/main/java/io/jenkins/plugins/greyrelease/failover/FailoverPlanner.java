@@ -228,6 +228,12 @@ final class FailoverPlanner {
         candidates.add(new Candidate(app, survey.priority(app, options.get(0).giver()), options));
     }
 
+    private boolean needsRollback(AppKey app, String target) {
+        return survey.receiving(app).stream()
+                .anyMatch(site -> site.cluster().equals(target)
+                        && survey.waitingRelease(site).isPresent());
+    }
+
     private void place(Candidate candidate) {
         if (plan.rejectsLeaving(candidate.app(), candidate.options().get(0))) {
             return;
@@ -235,6 +241,7 @@ final class FailoverPlanner {
         // Prefer the cluster that the pods originally came from, because moving them there undoes an earlier failover.
         Comparator<Transfer> preference = Comparator.comparing(
                         (Transfer option) -> !option.homes().contains(option.receiver()))
+                .thenComparing(option -> needsRollback(candidate.app(), option.receiver()))
                 .thenComparingLong(option -> -plan.freeCpu(option.receiver()));
         List<String> reasons = new ArrayList<>();
         for (Transfer option : candidate.options().stream().sorted(preference).toList()) {

@@ -20,6 +20,7 @@ record MoveContext(
         Ids ids,
         Executor serial,
         RequestSwitch requests,
+        Rollbacks rollbacks,
         HoldStarts holdStarts,
         Consumer<String> log,
         Set<String> unlockable) {}

@@ -143,6 +143,14 @@ record MoveDecision(AppKey app, List<Transfer> transfers, FailoverRank rank, Mov
 
     private Optional<MoveStep> release() {
         return view.sites().values().stream()
+                .flatMap(site -> WaitingRelease.in(site, view.sites().values().stream()).stream())
+                .<MoveStep>map(MoveStep.RollBack::new)
+                .findFirst()
+                .or(this::runningRelease);
+    }
+
+    private Optional<MoveStep> runningRelease() {
+        return view.sites().values().stream()
                 .flatMap(site -> Obstacles.underRelease(site).stream())
                 .<MoveStep>map(message -> new Wait(Cause.RELEASE, message))
                 .findFirst();

@@ -159,6 +159,8 @@ final class MoveRun {
             end(end.ending(), end.message());
         } else if (next instanceof Wait wait) {
             await(wait);
+        } else if (next instanceof MoveStep.RollBack rollBack) {
+            rollBack(rollBack.release());
         } else if (next instanceof Write<?> write) {
             write(write, view);
         }
@@ -178,6 +180,16 @@ final class MoveRun {
 
     private Duration holdLeft() {
         return context.settings().hold().minus(now().minus(availableSince));
+    }
+
+    private void rollBack(WaitingRelease release) {
+        Optional<String> obstacle =
+                isStopping ? Optional.empty() : context.rollbacks().request(release);
+        if (obstacle.isPresent()) {
+            end(Ending.INCOMPLETE, obstacle.get());
+        } else {
+            await(new Wait(Cause.RELEASE, release.describe() + " has not finished rolling back"));
+        }
     }
 
     private void await(Wait wait) {

@@ -27,6 +27,9 @@ sealed interface MoveStep {
     /** Wait, and then read the clusters again. */
     record Wait(Cause cause, String message) implements MoveStep {}
 
+    /** Have this release rolled back, and then read the clusters again. */
+    record RollBack(WaitingRelease release) implements MoveStep {}
+
     /** The move has ended, because it is complete or cannot continue. */
     record End(Ending ending, String message) implements MoveStep {}
 

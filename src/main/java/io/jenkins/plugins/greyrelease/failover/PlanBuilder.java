@@ -54,7 +54,8 @@ final class PlanBuilder {
         Optional<SiteSnapshot> giver = survey.giver(transfer.giver());
         Optional<AppSite> source = giver.flatMap(site -> site.app(app));
         Placement after = transfer.received(source, target, room.planned(app), "");
-        List<String> obstacles = new ArrayList<>(room.obstacles(app, after));
+        List<String> obstacles = new ArrayList<>(runningRelease(target).stream().toList());
+        obstacles.addAll(room.obstacles(app, after));
         source.ifPresent(runs -> obstacles.addAll(
                 Obstacles.services(giver.orElseThrow(), runs.deployment(), room.site(), target.deployment())));
         if (obstacles.isEmpty()) {
@@ -67,8 +68,17 @@ final class PlanBuilder {
             moves.add(new Move(app, all, all.pods(source), priority, autoscalers(sites)));
             remarks.addAll(MoveWarnings.of(app, transfer, source, target, after));
             remarks.addAll(room.site().findings(app).warnings());
+            sites.stream()
+                    .flatMap(site -> survey.waitingRelease(site).stream())
+                    .forEach(release -> remarks.add("warning: " + release.describe()
+                            + " waits for a freeze. The failover rolls it back in all its clusters first"));
         }
         return obstacles;
+    }
+
+    private Optional<String> runningRelease(AppSite site) {
+        return Obstacles.underRelease(site)
+                .filter(any -> survey.waitingRelease(site).isEmpty());
     }
 
     /**
@@ -95,7 +105,7 @@ final class PlanBuilder {
     /** Rejects the app if its pods cannot be removed from the source cluster. Returns true if the app was rejected. */
     boolean rejectsLeaving(AppKey app, Transfer transfer) {
         Optional<String> obstacle = survey.giver(transfer.giver())
-                .flatMap(site -> site.app(app).flatMap(source -> Obstacles.underRelease(source)
+                .flatMap(site -> site.app(app).flatMap(source -> runningRelease(source)
                         .or(() -> transfer.given(source).required() == 0
                                 ? Obstacles.scalesUpFromZero(site, source.deployment())
                                 : Optional.empty())));

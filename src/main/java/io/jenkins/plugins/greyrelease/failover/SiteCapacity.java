@@ -45,7 +45,6 @@ final class SiteCapacity {
     List<String> obstacles(AppKey app, Placement after) {
         AppSite target = app(app);
         List<String> obstacles = new ArrayList<>();
-        Obstacles.underRelease(target).ifPresent(obstacles::add);
         Obstacles.otherAutoscaler(site, target.deployment()).ifPresent(obstacles::add);
         Obstacles.aboveMaximum(target, after.required()).ifPresent(obstacles::add);
         if (target.available() < after.required()) {

@@ -72,6 +72,12 @@ record SiteSurvey(
         return receivers.stream().flatMap(site -> site.app(app).stream()).toList();
     }
 
+    /** Returns the release that has locked the app in this cluster, if that release waits for a freeze. */
+    Optional<WaitingRelease> waitingRelease(AppSite site) {
+        AppKey app = AppKey.of(site.deployment());
+        return WaitingRelease.in(site, sites().flatMap(each -> each.app(app).stream()));
+    }
+
     /** Returns the selected apps that exist in at least one reachable cluster. */
     SortedSet<AppKey> apps() {
         return sites().flatMap(site -> site.apps().keySet().stream()).collect(Collectors.toCollection(TreeSet::new));

@@ -1,6 +1,7 @@
 package io.jenkins.plugins.greyrelease.step;
 
 import io.jenkins.plugins.greyrelease.deploy.Deployer;
+import io.jenkins.plugins.greyrelease.extension.Extensions;
 import io.jenkins.plugins.greyrelease.failover.MoveProgress;
 import io.jenkins.plugins.greyrelease.image.ImageRef;
 import io.jenkins.plugins.greyrelease.image.Registries;
@@ -76,6 +77,11 @@ public interface StepEnvironment {
 
     /** The registries that images come from. */
     Registries registries();
+
+    /** The installed extensions. */
+    default Extensions extensions() {
+        return Extensions.INCLUDED;
+    }
 
     /** The run that the step is part of. */
     RunRef run();

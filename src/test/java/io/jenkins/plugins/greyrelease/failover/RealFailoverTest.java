@@ -32,6 +32,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -150,6 +151,11 @@ class RealFailoverTest {
                 .map(member -> new FleetMember(member.spec(), process.cluster(member.cluster())))
                 .toList();
         FailoverHooks hooks = new FailoverHooks() {
+            @Override
+            public CompletableFuture<String> rollBack(WaitingRelease release, List<String> off, Consumer<String> log) {
+                return CompletableFuture.failedFuture(new AssertionError("unexpected rollback of " + release));
+            }
+
             @Override
             public String by() {
                 return "test";

@@ -33,6 +33,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
@@ -246,6 +247,12 @@ final class TwoSites {
     Failover failover(ControllerProcess process, FailoverSettings settings) {
         return new Failover(
                 scope(process), settings, Registries.NONE, process.scheduler(time), ids, new FailoverHooks() {
+                    @Override
+                    public CompletableFuture<String> rollBack(
+                            WaitingRelease release, List<String> off, Consumer<String> log) {
+                        return CompletableFuture.failedFuture(new AssertionError("unexpected rollback of " + release));
+                    }
+
                     @Override
                     public String by() {
                         return "ann";

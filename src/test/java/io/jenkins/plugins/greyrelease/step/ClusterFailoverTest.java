@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jenkins.plugins.greyrelease.release.ReleaseHooks;
 import io.jenkins.plugins.greyrelease.release.Rig;
+import io.jenkins.plugins.greyrelease.release.freeze.Freezes;
 import io.jenkins.plugins.greyrelease.runtime.Ids;
 import io.jenkins.plugins.greyrelease.simulator.fault.ControllerProcess;
 import io.jenkins.plugins.greyrelease.step.StepOutcome.Status;
@@ -55,6 +56,23 @@ class ClusterFailoverTest {
                 .containsEntry("planned", List.of(Map.of("app", "shop/cart", "from", "gd9", "to", "nh", "pods", 4)));
         assertThat(replicas("gd9")).isZero();
         assertThat(replicas("nh")).isEqualTo(8);
+    }
+
+    @Test
+    void stepTakesOverAndRollsBackAReleaseThatWaitsForAFreeze() {
+        ControllerProcess owner = new ControllerProcess();
+        rig.settled().start(owner, rig.specs("cart", Rig.pods(1), Rig.rest()).build());
+        rig.until(() -> rig.pods("gd9", "cart:v2") == 1);
+        new Freezes(rig).set("nh");
+        rig.untilLogged("the cluster is frozen");
+        rig.settled();
+        owner.die();
+
+        StepOutcome outcome = run(host(new ControllerProcess()), TaskRunner.Rules.NONE, MOVE);
+
+        assertThat(outcome.status()).as(outcome.message()).isEqualTo(Status.SUCCESS);
+        assertThat(replicas("gd9")).isZero();
+        assertThat(rig.pods("nh", "cart:v1")).isEqualTo(8);
     }
 
     /** The step asks for confirmation only once, even if the process restarts after the user has confirmed. */

@@ -44,6 +44,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
@@ -183,8 +184,13 @@ public final class LiveSession implements AutoCloseable {
 
     /** Creates a release engine that identifies itself in Leases by the user name and the host name. */
     public ReleaseEngine newEngine() {
+        return newEngine(this::fleet);
+    }
+
+    /** Like {@link #newEngine()}, for a part of the fleet. */
+    public ReleaseEngine newEngine(Supplier<Fleet> clusters) {
         return new ReleaseEngine(
-                        this::fleet,
+                        clusters,
                         this::registries,
                         scheduler(),
                         ids,

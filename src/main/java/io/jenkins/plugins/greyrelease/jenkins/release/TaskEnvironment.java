@@ -1,9 +1,11 @@
 package io.jenkins.plugins.greyrelease.jenkins.release;
 
+import io.jenkins.plugins.greyrelease.extension.Extensions;
 import io.jenkins.plugins.greyrelease.failover.MoveProgress;
 import io.jenkins.plugins.greyrelease.image.Registries;
 import io.jenkins.plugins.greyrelease.image.layer.LayerSpec;
 import io.jenkins.plugins.greyrelease.image.layer.Layers;
+import io.jenkins.plugins.greyrelease.jenkins.config.InstalledExtensions;
 import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
 import io.jenkins.plugins.greyrelease.release.BuildMark;
 import io.jenkins.plugins.greyrelease.release.Release;
@@ -83,6 +85,11 @@ final class TaskEnvironment implements StepEnvironment {
     @Override
     public Registries registries() {
         return registryFailures.of(controller.registries().get(), scheduler());
+    }
+
+    @Override
+    public Extensions extensions() {
+        return new InstalledExtensions();
     }
 
     @Override

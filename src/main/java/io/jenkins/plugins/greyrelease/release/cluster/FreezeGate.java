@@ -7,6 +7,7 @@ import io.jenkins.plugins.greyrelease.release.freeze.FreezeCalendar;
 import io.jenkins.plugins.greyrelease.release.freeze.FreezeDecision;
 import io.jenkins.plugins.greyrelease.release.freeze.FreezeMessages;
 import io.jenkins.plugins.greyrelease.release.freeze.FreezeStore;
+import io.jenkins.plugins.greyrelease.release.freeze.WaitLabel;
 import io.jenkins.plugins.greyrelease.release.snapshot.AppObjects;
 import io.jenkins.plugins.greyrelease.release.snapshot.RolloutView;
 import io.jenkins.plugins.greyrelease.release.state.RolloutSettings;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -72,7 +74,7 @@ final class FreezeGate {
         this.listener = dependencies.listener();
         this.scheduler = dependencies.process().scheduler();
         this.onChange = onChange;
-        this.unsubscribe = shared.listen(onChange);
+        this.unsubscribe = shared.waits().listen(onChange);
     }
 
     /**
@@ -133,7 +135,7 @@ final class FreezeGate {
             return;
         }
         freeze = next;
-        shared.setWaiting(context.name(), next.isPresent());
+        shared.waits().setWaiting(settings.app(), context.name(), next.isPresent());
         if (next.isPresent()) {
             listener.log(ReleaseEvent.Kind.PAUSED, FreezeMessages.waiting(next.get()));
         } else if (goal instanceof RolloutGoal.Grow || goal instanceof RolloutGoal.Promote) {
@@ -178,6 +180,18 @@ final class FreezeGate {
         return action;
     }
 
+    /** Returns the action to execute, so that the labels show whether the release waits for a freeze anywhere. */
+    RolloutAction label(RolloutAction action, WaitLabel label, Predicate<RolloutAction.Write> rejected) {
+        FreezeWaits waits = shared.waits();
+        if (shared.isRollingBack() && label.isSet()) {
+            waits.setInterruptedByRollback();
+        }
+        boolean isWanted = shared.isRollingBack()
+                ? waits.isInterruptedByRollback()
+                : waits.isWaiting() || label.isSet() && label.hasPendingCommand();
+        return label.apply(isWanted, action, rejected);
+    }
+
     /** Whether the freezes must be read before the reconciler acts. */
     boolean needsRead(boolean isAboutToWrite) {
         if (!isHolding()) {
@@ -202,6 +216,6 @@ final class FreezeGate {
 
     void close() {
         unsubscribe.run();
-        shared.setWaiting(context.name(), false);
+        shared.waits().setWaiting(settings.app(), context.name(), false);
     }
 }

@@ -4,10 +4,6 @@ import io.jenkins.plugins.greyrelease.plan.Spread;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.freeze.FreezeReader;
 import io.jenkins.plugins.greyrelease.release.preflight.ProcessContext;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -20,10 +16,10 @@ public final class ReleaseFreezes {
     private final ReleaseSpec spec;
     private final FreezeReader reader;
     private final BooleanSupplier isRollingBack;
-    private final Set<String> waiting = new HashSet<>();
-    private final Set<Runnable> listeners = new LinkedHashSet<>();
+    private final FreezeWaits waits;
 
-    public ReleaseFreezes(ReleaseSpec spec, ProcessContext process, BooleanSupplier isRollingBack) {
+    public ReleaseFreezes(ReleaseSpec spec, ProcessContext process, BooleanSupplier isRollingBack, FreezeWaits waits) {
+        this.waits = waits;
         this.isRollingBack = isRollingBack;
         this.spec = spec;
         this.reader = new FreezeReader(spec, process.strategy(spec), process.scheduler());
@@ -44,24 +40,10 @@ public final class ReleaseFreezes {
 
     /** Whether a frozen cluster keeps the other clusters from their next batch. */
     boolean holdsWave() {
-        return !waiting.isEmpty() && spec.batches().spread() != Spread.SEQUENCE;
+        return waits.isWaiting() && spec.batches().spread() != Spread.SEQUENCE;
     }
 
-    void setWaiting(String cluster, boolean waits) {
-        boolean before = holdsWave();
-        if (waits) {
-            waiting.add(cluster);
-        } else {
-            waiting.remove(cluster);
-        }
-        if (holdsWave() != before) {
-            List.copyOf(listeners).forEach(Runnable::run);
-        }
-    }
-
-    /** Calls the listener when {@link #holdsWave} changes, until the returned action is run. */
-    Runnable listen(Runnable listener) {
-        listeners.add(listener);
-        return () -> listeners.remove(listener);
+    FreezeWaits waits() {
+        return waits;
     }
 }

@@ -9,6 +9,7 @@ import io.jenkins.plugins.greyrelease.release.action.RolloutGoal;
 import io.jenkins.plugins.greyrelease.release.cluster.ReconcilerState.Decision;
 import io.jenkins.plugins.greyrelease.release.cluster.ReconcilerState.Phase;
 import io.jenkins.plugins.greyrelease.release.cluster.ReconcilerState.Step;
+import io.jenkins.plugins.greyrelease.release.freeze.WaitLabel;
 import io.jenkins.plugins.greyrelease.release.objects.Journal;
 import io.jenkins.plugins.greyrelease.release.preflight.ProcessContext;
 import io.jenkins.plugins.greyrelease.release.snapshot.AppInformers;
@@ -301,8 +302,10 @@ final class RolloutReconciler {
             progress.reset(scheduler.elapsed());
             lockstep.reset();
         }
-        RolloutAction next = freezes.filter(admitted, wanted, () -> strategy.decide(timed, admitted, settings)
+        RolloutAction filtered = freezes.filter(admitted, wanted, () -> strategy.decide(timed, admitted, settings)
                 .view());
+        RolloutAction next = freezes.label(
+                filtered, WaitLabel.of(settings.release(), objects, lockstep.followers()), rejected::contains);
         return new Decision(
                 next instanceof Write write ? repeated.stop(write).orElse(write) : next, live, lockedByOther);
     }

@@ -4,6 +4,7 @@ import io.jenkins.plugins.greyrelease.release.GroupLayout;
 import io.jenkins.plugins.greyrelease.release.Release.Command;
 import io.jenkins.plugins.greyrelease.release.ReleaseHooks;
 import io.jenkins.plugins.greyrelease.release.TrafficShift;
+import io.jenkins.plugins.greyrelease.release.cluster.FreezeWaits;
 import io.jenkins.plugins.greyrelease.release.decide.FleetActions;
 import io.jenkins.plugins.greyrelease.release.decide.FleetState;
 import io.jenkins.plugins.greyrelease.release.decide.FleetState.Intent;
@@ -43,6 +44,7 @@ final class RunningGroup implements GroupControl {
     private final Executor serial;
     private final Map<String, GroupMemberRelease> members = new LinkedHashMap<>();
     private final GroupChecks checks;
+    private final FreezeWaits freezeWaits = new FreezeWaits();
     private final List<CompletableFuture<Void>> pauseAnswers = new ArrayList<>();
     private Optional<String> conflict = Optional.empty();
     private Optional<Scheduler.Timer> lockTimer = Optional.empty();
@@ -89,6 +91,11 @@ final class RunningGroup implements GroupControl {
             isStepQueued = true;
             serial.execute(this::step);
         }
+    }
+
+    @Override
+    public FreezeWaits freezeWaits() {
+        return freezeWaits;
     }
 
     @Override

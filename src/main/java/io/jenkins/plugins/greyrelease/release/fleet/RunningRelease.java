@@ -12,6 +12,7 @@ import io.jenkins.plugins.greyrelease.release.TrafficShift;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction;
 import io.jenkins.plugins.greyrelease.release.action.RolloutGoal;
 import io.jenkins.plugins.greyrelease.release.cluster.ClusterRollout;
+import io.jenkins.plugins.greyrelease.release.cluster.FreezeWaits;
 import io.jenkins.plugins.greyrelease.release.cluster.ReleaseFreezes;
 import io.jenkins.plugins.greyrelease.release.cluster.RolloutListener;
 import io.jenkins.plugins.greyrelease.release.decide.FleetActions;
@@ -80,8 +81,11 @@ final class RunningRelease {
         this.checks = new BatchChecks(parts.hooks(), parts.serial());
         this.shifts = new TrafficShifts(tracker, rollouts);
         this.interrupted = open.attached() ? parts.hooks().lastStartedCheck() : Optional.empty();
-        ReleaseFreezes freezes =
-                new ReleaseFreezes(spec, parts.process(), () -> tracker.state().intent() == Intent.BACK);
+        ReleaseFreezes freezes = new ReleaseFreezes(
+                spec,
+                parts.process(),
+                () -> tracker.state().intent() == Intent.BACK,
+                parts.group().map(GroupControl::freezeWaits).orElseGet(FreezeWaits::new));
         this.frozenCommands = new FrozenCommands(parts, tracker, rollouts, freezes.reader());
         this.commands = new ReleaseCommands(tracker, checks, spec, release, frozenCommands);
         this.labelCommands = new LabelCommands(parts, tracker, commands, rollouts);

@@ -156,6 +156,12 @@ public final class ReleaseLabels {
     public static final String PAUSED = PREFIX + "paused";
 
     /**
+     * Set on each locked workload while the release waits for a freeze in any cluster. It allows a failover to roll the
+     * release back. It stays during a rollback, so that an interrupted failover can be run again.
+     */
+    public static final String AWAITS_FREEZE = PREFIX + "awaits-freeze";
+
+    /**
      * A command that another process has sent to the release's owner; see {@link CommandLabel}. Set on the stable
      * Deployment.
      */

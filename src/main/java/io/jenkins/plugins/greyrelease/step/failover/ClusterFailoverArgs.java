@@ -183,6 +183,7 @@ public record ClusterFailoverArgs(
 
     @Override
     public RunningTask run(StepEnvironment host, List<FleetMember> members, TaskRunner.Rules rules) {
-        return new ClusterFailoverRun(host, this, scope(host.fleet()), SiteShutdownConfirmation.byApproval(host));
+        return new ClusterFailoverRun(
+                host, this, scope(host.fleet()), SiteShutdownConfirmation.byApproval(host), rules);
     }
 }

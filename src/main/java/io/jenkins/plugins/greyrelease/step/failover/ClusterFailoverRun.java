@@ -8,12 +8,16 @@ import io.jenkins.plugins.greyrelease.failover.FailoverResult.Outcome;
 import io.jenkins.plugins.greyrelease.failover.FailoverScope;
 import io.jenkins.plugins.greyrelease.failover.HoldStarts;
 import io.jenkins.plugins.greyrelease.failover.MoveProgress;
+import io.jenkins.plugins.greyrelease.failover.WaitingRelease;
 import io.jenkins.plugins.greyrelease.release.ReleaseHooks.Verdict;
+import io.jenkins.plugins.greyrelease.release.fleet.ReleaseEngine;
+import io.jenkins.plugins.greyrelease.runtime.ProcessProof;
 import io.jenkins.plugins.greyrelease.step.CheckMessages;
 import io.jenkins.plugins.greyrelease.step.RunningTask;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import io.jenkins.plugins.greyrelease.step.StepOutcome.Status;
+import io.jenkins.plugins.greyrelease.step.TaskRunner;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -22,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /**
  * Runs {@code clusterFailover}. After a restart, the step simply starts again, because labels on the apps record the
@@ -34,17 +39,34 @@ public final class ClusterFailoverRun implements RunningTask, FailoverHooks {
     private final SiteShutdownConfirmation siteOffQuestion;
     private final boolean back;
     private final Failover failover;
+    private final WaitingReleaseRollback rollback;
 
     /** @param siteOffQuestion obtains confirmation that unreachable clusters are shut down */
     public ClusterFailoverRun(
             StepEnvironment host,
             ClusterFailoverArgs args,
             FailoverScope scope,
-            SiteShutdownConfirmation siteOffQuestion) {
+            SiteShutdownConfirmation siteOffQuestion,
+            TaskRunner.Rules rules) {
         this.host = host;
         this.siteOffQuestion = siteOffQuestion;
         this.back = args.settings().back();
         this.failover = new Failover(scope, args.settings(), host.registries(), host.scheduler(), host.ids(), this);
+        this.rollback = new WaitingReleaseRollback(
+                new WaitingReleaseRollback.Caller(
+                        host.by(),
+                        host.fleet(),
+                        ProcessProof.NONE,
+                        (namespace, clusters) -> rules.problems(namespace, clusters, List.of())),
+                host.scheduler(),
+                host.ids(),
+                fleet -> new ReleaseEngine(
+                        () -> fleet,
+                        host::registries,
+                        host.scheduler(),
+                        host.ids(),
+                        host.extensions(),
+                        "run/" + host.run().id()));
     }
 
     @Override
@@ -143,6 +165,11 @@ public final class ClusterFailoverRun implements RunningTask, FailoverHooks {
     @Override
     public void progress(List<MoveProgress> moves) {
         host.moves(moves);
+    }
+
+    @Override
+    public CompletableFuture<String> rollBack(WaitingRelease release, List<String> off, Consumer<String> log) {
+        return rollback.start(release, off, log);
     }
 
     @Override
