@@ -171,6 +171,8 @@ final class FreezeGate {
         }
         if (end.end() == RolloutAction.End.BATCH
                 && admitted instanceof RolloutGoal.Grow grow
+                // The entry of a lane starts its first batch without pods, and must still get them.
+                && grow.canary() > 0
                 && grow.batch() != reached) {
             reached = grow.batch();
             if (shared.holdsWave()) {

@@ -8,7 +8,7 @@ import java.util.function.BooleanSupplier;
 
 /**
  * What the clusters of one release share about freezes. Clusters that go through their waves together all wait if one
- * of them is frozen.
+ * of them is frozen, and so do the members of a release group.
  *
  * <p>Confined to the release's executor.
  */
@@ -38,9 +38,11 @@ public final class ReleaseFreezes {
         return isRollingBack.getAsBoolean();
     }
 
-    /** Whether a frozen cluster keeps the other clusters from their next batch. */
+    /** Whether a freeze keeps the other clusters, or the other members of the group, from their next batch. */
     boolean holdsWave() {
-        return waits.isWaiting() && spec.batches().spread() != Spread.SEQUENCE;
+        return waits.isWaiting()
+                && !isRollingBack()
+                && (spec.memberOf().isPresent() || spec.batches().spread() != Spread.SEQUENCE);
     }
 
     FreezeWaits waits() {
