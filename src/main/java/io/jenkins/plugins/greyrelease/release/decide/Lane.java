@@ -56,7 +56,16 @@ record Lane(MemberCluster entry, List<MemberCluster> followers, GroupGoals goals
             return;
         }
         RolloutGoal.Grow switched = allRequests(last.apply(entry));
-        if (entry.hasReached(switched) || followers.stream().anyMatch(MemberCluster::isPromoting)) {
+        if (followers.stream().anyMatch(MemberCluster::isPromoting)) {
+            // A scale-up can add a batch to the entry's plan, but no check runs once the promotion has started.
+            goals.set(
+                    entry,
+                    new RolloutGoal.Grow(
+                            entry.started(),
+                            switched.canary(),
+                            switched.first(),
+                            entry.check(entry.started()).withPassed().withShare(TrafficPolicy.ALL)));
+        } else if (entry.hasReached(switched)) {
             goals.set(entry, switched);
         } else {
             grow(each -> each.isEntry() ? switched : last.apply(each));
