@@ -144,7 +144,7 @@ final class TrafficDecision {
             boolean mayBeInUse = !appRoutes.services().generated().isEmpty();
             return shares.removesPods() && mayBeInUse
                             || waits && currentShares().findAny().isPresent()
-                    ? awaitOldPods().or(() -> withdraw(shares.backward(), "")).or(this::awaitGateways)
+                    ? awaitOldPods().or(() -> withdraw(rollbackShare(), "")).or(this::awaitGateways)
                     : Optional.empty();
         }
         boolean isReached = decided instanceof Reached reached && reached.end() == End.BATCH;
@@ -162,6 +162,11 @@ final class TrafficDecision {
                 && decided instanceof Reached reached
                 && reached.end() == End.RETURNED
                 && !(view.goal() instanceof RolloutGoal.Back back && back.guardsLane());
+    }
+
+    /** A scale-up makes the old pods look too few, but must not send more requests to the rejected version. */
+    private int rollbackShare() {
+        return Math.min(shares.backward(), currentShares().max().orElse(TrafficPolicy.ALL));
     }
 
     /** Keeps requests away from old pods that a slow controller might still delete. */
