@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jvnet.localizer.LocaleProvider;
 import org.kohsuke.stapler.Stapler;
 
@@ -50,7 +51,7 @@ public final class Language {
 
     /** Lazy holder for Simplified Chinese. */
     private static final class Chinese {
-        static final Language LANGUAGE = new Language(catalog("zh_CN"), catalog("sentences"), missing -> {});
+        static final Language LANGUAGE = new Language(chineseCatalog(), catalog("sentences"), missing -> {});
     }
 
     /** Returns the language of the current request's locale, or English outside a request. */
@@ -61,6 +62,13 @@ public final class Language {
     /** Falls back to English if the locale has no catalog, as Jenkins does for its own texts. */
     static Language of(Locale locale) {
         return locale.getLanguage().equals("zh") && locale.getCountry().equals("CN") ? Chinese.LANGUAGE : ENGLISH;
+    }
+
+    /** Reads all files of the Chinese catalog. */
+    static Map<String, String> chineseCatalog() {
+        return Stream.of("zh_CN", "zh_CN-steps", "zh_CN-dashboard")
+                .flatMap(name -> catalog(name).entrySet().stream())
+                .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     /** Reads a YAML resource of this package. */

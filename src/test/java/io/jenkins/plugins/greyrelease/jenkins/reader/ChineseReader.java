@@ -22,7 +22,7 @@ public final class ChineseReader {
     }
 
     private static PageReader reader(Map<String, String> sentences, Collection<String> missing) {
-        Map<String, String> catalog = Language.catalog("zh_CN");
+        Map<String, String> catalog = Language.chineseCatalog();
         return new PageReader(
                 new Language(catalog, sentences, text -> {
                     // A page is translated in two passes. The second pass also sees text that the first

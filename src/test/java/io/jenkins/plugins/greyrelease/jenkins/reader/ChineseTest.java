@@ -60,7 +60,7 @@ class ChineseTest {
     private static final Pattern MESSAGE = Pattern.compile(
             "\\b(?:Message\\.of|say)\\(\\s*\"([\\w.-]+)\",\\s*\"((?:[^\"\\\\]++|\\\\.|\"\\s*\\+\\s*\")*+)\"");
 
-    private final Map<String, String> catalog = Language.catalog("zh_CN");
+    private final Map<String, String> catalog = Language.chineseCatalog();
     private final Map<String, String> sentences = Language.catalog("sentences");
     private final Set<String> missing = new TreeSet<>();
     private final Language chinese = new Language(catalog, sentences, missing::add);
@@ -223,7 +223,7 @@ class ChineseTest {
     @Test
     void everyHelpPageHasChineseVersion() throws IOException {
         List<Path> english = new ArrayList<>(files(RESOURCES, ".html"));
-        // The Chinese help for steps comes from zh_CN.yaml instead of HTML files.
+        // The Chinese help for steps comes from zh_CN-steps.yaml instead of HTML files.
         english.removeIf(page -> page.toString().contains("_zh_CN") || page.startsWith(RESOURCES.resolve("step")));
 
         assertThat(english).isNotEmpty().allSatisfy(page -> assertThat(
