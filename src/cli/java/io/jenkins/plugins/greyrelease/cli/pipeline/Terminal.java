@@ -7,6 +7,7 @@ import io.jenkins.plugins.greyrelease.pipeline.spi.InputGate;
 import java.io.InputStream;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import okhttp3.Request;
 
 /**
  * Prompts the user at the terminal, one prompt at a time. The end of input counts as "no", unless the terminal was
@@ -33,7 +34,7 @@ final class Terminal implements InputGate {
     @Override
     public void ask(Request question, Consumer<Decision> answer) {
         String submitters = question.submitters().isEmpty() ? "" : " (approvers: " + question.submitters() + ")";
-        in.ask(() -> output.accept(question.message() + submitters + " [y/n]"), TerminalAnswer::of)
+        in.ask(() -> output.accept(withChoices(question.message() + submitters)), TerminalAnswer::of)
                 .whenComplete((typed, failure) -> {
                     boolean none = failure != null || typed.isEmpty();
                     if (none && stopped()) {
@@ -62,5 +63,10 @@ final class Terminal implements InputGate {
             // This thread is interrupted only during shutdown.
             return true;
         }
+    }
+
+    /** Gives the choices their own line after a summary, where they would look like a part of its last line. */
+    static String withChoices(String question) {
+        return question + (question.contains("\n") ? "\nApprove? [y/n]" : " [y/n]");
     }
 }

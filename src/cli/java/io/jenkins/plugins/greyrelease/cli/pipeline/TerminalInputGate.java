@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import okhttp3.Request;
 
 /** Prompts the user at the terminal. Virtual time is paused until the user responds. */
 public final class TerminalInputGate implements InputGate, WhenPaused {
@@ -26,8 +27,8 @@ public final class TerminalInputGate implements InputGate, WhenPaused {
 
     @Override
     public void ask(Request question, Consumer<Decision> answer) {
-        TerminalAnswer typedAnswer =
-                typed(question.message() + " [y/n] ", TerminalAnswer::of, "no").orElse(TerminalAnswer.NONE);
+        TerminalAnswer typedAnswer = typed(Terminal.withChoices(question.message()) + " ", TerminalAnswer::of, "no")
+                .orElse(TerminalAnswer.NONE);
         answer.accept(typedAnswer.decision(person, question.defaults()));
     }
 
