@@ -39,7 +39,8 @@ record KubeconfigPart(
         Map<String, Context> contexts,
         Map<String, Cluster> clusters,
         Map<String, AuthInfo> users,
-        Map<String, JsonNode> pluginConfigs) {
+        Map<String, JsonNode> pluginConfigs,
+        Optional<String> currentContext) {
 
     private static final JsonMapper MAPPER = JsonMapper.builder()
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
@@ -80,7 +81,8 @@ record KubeconfigPart(
                         entries.byName(
                                 "clusters", config.getClusters(), e -> e.getName(), e -> e.getCluster(), Cluster::new),
                         entries.byName("users", config.getUsers(), e -> e.getName(), e -> e.getUser(), AuthInfo::new),
-                        pluginConfigs(MAPPER.valueToTree(tree)));
+                        pluginConfigs(MAPPER.valueToTree(tree)),
+                        Optional.ofNullable(config.getCurrentContext()).filter(each -> !each.isBlank()));
                 if (problems.isEmpty()) {
                     return part;
                 }

@@ -44,6 +44,23 @@ final class KubeconfigReader {
         return names(KubeconfigPart::contexts);
     }
 
+    Optional<String> currentContext() {
+        return parts.stream().flatMap(part -> part.currentContext().stream()).findFirst();
+    }
+
+    Kubeconfigs.Address address(String wanted) {
+        Entry<Context> context = find("context", wanted, KubeconfigPart::contexts);
+        Entry<Cluster> cluster =
+                find("cluster", context.named("cluster", Context::getCluster), KubeconfigPart::clusters);
+        return new Kubeconfigs.Address(
+                server(cluster),
+                cluster.pem(
+                        "certificate-authority",
+                        cluster.value().getCertificateAuthorityData(),
+                        cluster.value().getCertificateAuthority()),
+                text(context.value().getNamespace()).orElse(""));
+    }
+
     ApiEndpoint endpoint(String wanted) {
         Entry<Context> context = find("context", wanted, KubeconfigPart::contexts);
         String clusterName = context.named("cluster", Context::getCluster);

@@ -43,6 +43,23 @@ public record Kubeconfigs(List<Path> files) {
         return reader().contexts();
     }
 
+    /** Returns the current context. Never connect to it implicitly, because it can change during a release. */
+    public Optional<String> currentContext() {
+        return reader().currentContext();
+    }
+
+    /**
+     * Where a context points to, without its credentials.
+     *
+     * @param namespace empty if the context has none
+     */
+    public record Address(String server, Optional<String> caCertificate, String namespace) {}
+
+    /** @throws IllegalStateException if the context is missing or has no valid server */
+    public Address address(String context) {
+        return reader().address(context);
+    }
+
     /**
      * Returns the credentials for a context.
      *
