@@ -232,6 +232,21 @@
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
+            <id>build-info</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <exec executable="git" dir="${project.basedir}" outputproperty="git.commit" errorproperty="git.error" failifexecutionfails="false">
+                  <arg line="--git-dir=.git describe --always --dirty --abbrev=12 --exclude=*"/>
+                </exec>
+                <echo file="${project.build.outputDirectory}/io/jenkins/plugins/greyrelease/runtime/build.properties">version=${project.version}&#10;commit=${git.commit}&#10;</echo>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
             <id>help-files</id>
             <phase>process-classes</phase>
             <goals>

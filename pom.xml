@@ -469,6 +469,14 @@
                 <resource>
                   <directory>src/cli/resources</directory>
                 </resource>
+                <resource>
+                  <!-- grey init combines these files -->
+                  <directory>examples/rbac</directory>
+                  <targetPath>io/jenkins/plugins/greyrelease/cli/init/rbac</targetPath>
+                  <includes>
+                    <include>*.yaml</include>
+                  </includes>
+                </resource>
               </resources>
             </configuration>
           </execution>
@@ -551,87 +559,6 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-assembly-plugin</artifactId>
-        <version>3.7.1</version>
-        <executions>
-          <execution>
-            <id>hpi</id>
-            <phase>package</phase>
-            <goals>
-              <goal>single</goal>
-            </goals>
-            <configuration>
-              <descriptors>
-                <descriptor>src/main/plugin/hpi.xml</descriptor>
-              </descriptors>
-              <finalName>grey-release</finalName>
-              <appendAssemblyId>false</appendAssemblyId>
-              <attach>false</attach>
-              <archive>
-                <manifestFile>${project.build.directory}/plugin/MANIFEST.MF</manifestFile>
-              </archive>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-antrun-plugin</artifactId>
-        <version>3.1.0</version>
-        <executions>
-          <execution>
-            <id>help-files</id>
-            <phase>process-classes</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <target>
-                <java classname="io.jenkins.plugins.greyrelease.jenkins.step.HelpFiles" classpathref="maven.compile.classpath" fork="true" failonerror="true">
-                  <arg value="${project.build.outputDirectory}"/>
-                </java>
-              </target>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- Both source roots are compiled together. The plugin gets the files that have no source in src/cli -->
-            <id>plugin-classes</id>
-            <phase>prepare-package</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <target>
-                <delete dir="${project.build.directory}/plugin/classes"/>
-                <copy todir="${project.build.directory}/plugin/classes" includeEmptyDirs="false">
-                  <fileset dir="${project.build.outputDirectory}">
-                    <present present="srconly" targetdir="${project.basedir}/src/cli/resources"/>
-                    <not>
-                      <present targetdir="${project.basedir}/src/cli/java">
-                        <regexpmapper from="^([^$]*)(\$.*)?\.class$" to="\1.java"/>
-                      </present>
-                    </not>
-                  </fileset>
-                </copy>
-              </target>
-            </configuration>
-          </execution>
-          <execution>
-            <id>hpi</id>
-            <phase>package</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <target>
-                <copy file="${project.build.directory}/grey-release.war" tofile="${project.build.directory}/grey-release.hpi" overwrite="true"/>
-              </target>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-shade-plugin</artifactId>
         <version>3.6.0</version>
         <executions>
@@ -681,6 +608,144 @@
                   </excludes>
                 </filter>
               </filters>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-assembly-plugin</artifactId>
+        <version>3.7.1</version>
+        <executions>
+          <execution>
+            <id>hpi</id>
+            <phase>package</phase>
+            <goals>
+              <goal>single</goal>
+            </goals>
+            <configuration>
+              <descriptors>
+                <descriptor>src/main/plugin/hpi.xml</descriptor>
+              </descriptors>
+              <finalName>grey-release</finalName>
+              <appendAssemblyId>false</appendAssemblyId>
+              <attach>false</attach>
+              <archive>
+                <manifestFile>${project.build.directory}/plugin/MANIFEST.MF</manifestFile>
+              </archive>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- Needs grey.jar and the plugin archive, so it must follow their executions -->
+            <id>distribution</id>
+            <phase>package</phase>
+            <goals>
+              <goal>single</goal>
+            </goals>
+            <configuration>
+              <descriptors>
+                <descriptor>src/dist/distribution.xml</descriptor>
+              </descriptors>
+              <finalName>grey</finalName>
+              <appendAssemblyId>false</appendAssemblyId>
+              <attach>false</attach>
+              <tarLongFileMode>posix</tarLongFileMode>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <version>3.1.0</version>
+        <executions>
+          <execution>
+            <id>build-info</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <exec executable="git" dir="${project.basedir}" outputproperty="git.commit" errorproperty="git.error" failifexecutionfails="false">
+                  <arg line="--git-dir=.git describe --always --dirty --abbrev=12 --exclude=*"/>
+                </exec>
+                <echo file="${project.build.outputDirectory}/io/jenkins/plugins/greyrelease/runtime/build.properties">version=${project.version}&#10;commit=${git.commit}&#10;</echo>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <id>help-files</id>
+            <phase>process-classes</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <java classname="io.jenkins.plugins.greyrelease.jenkins.step.HelpFiles" classpathref="maven.compile.classpath" fork="true" failonerror="true">
+                  <arg value="${project.build.outputDirectory}"/>
+                </java>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- Both source roots are compiled together. The plugin gets the files that have no source in src/cli -->
+            <id>plugin-classes</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <delete dir="${project.build.directory}/plugin/classes"/>
+                <copy todir="${project.build.directory}/plugin/classes" includeEmptyDirs="false">
+                  <fileset dir="${project.build.outputDirectory}" excludes="**/cli/init/rbac/**">
+                    <present present="srconly" targetdir="${project.basedir}/src/cli/resources"/>
+                    <not>
+                      <present targetdir="${project.basedir}/src/cli/java">
+                        <regexpmapper from="^([^$]*)(\$.*)?\.class$" to="\1.java"/>
+                      </present>
+                    </not>
+                  </fileset>
+                </copy>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <id>completions</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <mkdir dir="${project.build.directory}/completions"/>
+                <!-- The variables keep the clusters and contexts of the build machine out of the scripts -->
+                <presetdef name="grey">
+                  <java classname="io.jenkins.plugins.greyrelease.cli.Grey" classpathref="maven.compile.classpath" dir="${project.build.directory}/completions" fork="true" failonerror="true" logError="true">
+                    <env key="GREY_FLEET" value=""/>
+                    <env key="KUBECONFIG" value="none"/>
+                  </java>
+                </presetdef>
+                <grey output="${project.build.directory}/completions/grey.bash">
+                  <arg line="completion bash"/>
+                </grey>
+                <grey output="${project.build.directory}/completions/grey.fish">
+                  <arg line="completion fish"/>
+                </grey>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <id>hpi</id>
+            <phase>package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <copy file="${project.build.directory}/grey-release.war" tofile="${project.build.directory}/grey-release.hpi" overwrite="true"/>
+              </target>
             </configuration>
           </execution>
         </executions>

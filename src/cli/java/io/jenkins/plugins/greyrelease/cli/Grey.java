@@ -1,12 +1,14 @@
 package io.jenkins.plugins.greyrelease.cli;
 
 import io.jenkins.plugins.greyrelease.cli.bench.BenchCommand;
+import io.jenkins.plugins.greyrelease.cli.init.InitCommand;
 import io.jenkins.plugins.greyrelease.cli.option.Connections;
 import io.jenkins.plugins.greyrelease.cli.option.Consoles;
 import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
 import io.jenkins.plugins.greyrelease.cli.option.FleetOptions;
 import io.jenkins.plugins.greyrelease.cli.option.PlainOutput;
 import io.jenkins.plugins.greyrelease.cli.option.ProxyUser;
+import io.jenkins.plugins.greyrelease.runtime.BuildInfo;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -35,6 +37,8 @@ public final class Grey implements Runnable {
 
     /** All subcommands. Register new subcommands here. */
     private static final List<Class<?>> COMMANDS = List.of(
+            InitCommand.class,
+            VersionCommand.class,
             PlanCommand.class,
             LivePlanCommand.class,
             RehearseCommand.class,
@@ -210,12 +214,11 @@ public final class Grey implements Runnable {
         return codes;
     }
 
-    /** Reads the version from the jar's manifest. */
+    /** Provides the text of {@code --version}. */
     static final class Version implements CommandLine.IVersionProvider {
         @Override
         public String[] getVersion() {
-            String version = Grey.class.getPackage().getImplementationVersion();
-            return new String[] {"grey " + (version == null ? "(not packaged)" : version)};
+            return new String[] {"grey " + BuildInfo.current()};
         }
     }
 }

@@ -27,6 +27,7 @@ import io.jenkins.plugins.greyrelease.notify.Destination;
 import io.jenkins.plugins.greyrelease.notify.Notice;
 import io.jenkins.plugins.greyrelease.notify.NoticeDelivery;
 import io.jenkins.plugins.greyrelease.notify.chat.SlackClick;
+import io.jenkins.plugins.greyrelease.runtime.BuildInfo;
 import io.jenkins.plugins.greyrelease.runtime.LiveScheduler;
 import io.jenkins.plugins.greyrelease.runtime.RandomIds;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
@@ -109,6 +110,11 @@ public class GreyReleaseConfiguration extends GlobalConfiguration implements Per
 
     public static GreyReleaseConfiguration get() {
         return ExtensionList.lookupSingleton(GreyReleaseConfiguration.class);
+    }
+
+    /** The system page shows this text. */
+    public String build() {
+        return BuildInfo.current().toString();
     }
 
     @Override
