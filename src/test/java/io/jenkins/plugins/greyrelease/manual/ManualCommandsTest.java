@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Runs the commands that appear in the manual. Each command must either be runnable by {@link ReaderTerminal}, or be
  * listed in {@link #RUN_ELSEWHERE} with the file that runs it. Only the build and benchmark commands in
- * {@code docs/dev} are exempt.
+ * {@code docs/dev} are exempt. {@code testbed/tutorials} runs the tutorials.
  */
 class ManualCommandsTest {
     /** The test that needs a real Prometheus. It is run by {@code testbed/prometheus/capacity}. */
@@ -46,13 +46,15 @@ class ManualCommandsTest {
 
     static Stream<Arguments> commandsByPage() {
         Set<String> seen = new HashSet<>();
-        return Manual.pages().stream().flatMap(page -> {
-            List<String> commands = Manual.commands(page).stream()
-                    .filter(command -> !RUN_ELSEWHERE.containsKey(command) && !isExempt(page, command))
-                    .filter(command -> !SELF_CONTAINED.matcher(command).matches() || seen.add(command))
-                    .toList();
-            return commands.isEmpty() ? Stream.empty() : Stream.of(Arguments.of(page, commands));
-        });
+        return Manual.pages().stream()
+                .filter(page -> !page.startsWith("docs/tutorials"))
+                .flatMap(page -> {
+                    List<String> commands = Manual.commands(page).stream()
+                            .filter(command -> !RUN_ELSEWHERE.containsKey(command) && !isExempt(page, command))
+                            .filter(command -> !SELF_CONTAINED.matcher(command).matches() || seen.add(command))
+                            .toList();
+                    return commands.isEmpty() ? Stream.empty() : Stream.of(Arguments.of(page, commands));
+                });
     }
 
     private static boolean isExempt(Path page, String command) {
