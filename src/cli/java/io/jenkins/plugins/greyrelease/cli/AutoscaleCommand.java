@@ -10,6 +10,7 @@ import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
 import io.jenkins.plugins.greyrelease.cli.option.TextFiles;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetSpec;
 import io.jenkins.plugins.greyrelease.metric.MetricServer;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import io.jenkins.plugins.greyrelease.runtime.RandomIds;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
@@ -18,10 +19,10 @@ import java.nio.file.Path;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code grey autoscale}: scales apps for which an HPA is unsuitable. The command runs until it is stopped. */
@@ -39,7 +40,7 @@ import picocli.CommandLine.Parameters;
                     + " scales the app, and the others stand by. Scaling is suspended while a release of"
                     + " the app is in progress, or if an HPA or KEDA already scales the app."
         })
-final class AutoscaleCommand extends FleetCommand {
+final class AutoscaleCommand extends ChangeCommand {
     private static final int THREADS = 4;
     private static final int STOPPING_SECONDS = 10;
 
@@ -48,13 +49,12 @@ final class AutoscaleCommand extends FleetCommand {
             description = "YAML file that lists the apps to scale and their scaling policies. See docs/autoscaling.md.")
     private Path file;
 
-    @Option(
-            names = "--dry-run",
-            description = "Prints the current scaling decision for each app and exits without changing anything.")
-    private boolean dryRun;
-
     @Override
     public Integer call() throws IOException {
+        if (output.isJson() && !dryRun.isSet()) {
+            throw usageError(
+                    "-o json requires --dry-run. Without --dry-run, the command runs until it is stopped and prints a log");
+        }
         AutoscaleConfig config = AutoscaleConfig.read(file.toString(), TextFiles.read(file));
         FleetSpec checked = clusters.spec();
         try (Connections connections =
@@ -69,9 +69,17 @@ final class AutoscaleCommand extends FleetCommand {
                     line -> out().println(DateTimeFormatter.ISO_INSTANT.format(
                                     scheduler.now().truncatedTo(ChronoUnit.SECONDS))
                             + " " + line));
-            if (dryRun) {
+            if (dryRun.isSet()) {
                 List<ScalingPreview> previews = service.preview().join();
                 previews.forEach(each -> out().println(each.line()));
+                output.setResult(Map.of(
+                        "decisions",
+                        previews.stream()
+                                .map(each -> Json.createObjectNode()
+                                        .put("app", each.app())
+                                        .put("text", each.line())
+                                        .put("failed", each.failure().isPresent()))
+                                .toList()));
                 return exitCode(previews);
             }
             runUntilStopped(service);

@@ -13,7 +13,8 @@ import picocli.CommandLine.Command;
                     + " Prometheus data. Changes nothing unless --apply is set.",
             "",
             "  grey capacity --fleet fleet.yaml --report capacity.html,capacity.csv",
-            "  grey capacity --fleet fleet.yaml --apply shop/cart   "
+            "  grey capacity --fleet fleet.yaml shop/cart --dry-run    preview the release for one app",
+            "  grey capacity --fleet fleet.yaml shop/cart --apply   "
                     + " roll out the recommended resource requests for one app",
             "",
             "Exits with code 3 if the report is incomplete because a" + " cluster or its Prometheus is unreachable."
@@ -25,7 +26,7 @@ final class CapacityCommand extends AdviceCommand {
 
     @Override
     public Integer call() throws IOException {
-        CapacityAdviceArgs args = CapacityAdviceArgs.from(options.given());
+        CapacityAdviceArgs args = CapacityAdviceArgs.from(arguments());
         return run(args, args.canaryBatch());
     }
 }

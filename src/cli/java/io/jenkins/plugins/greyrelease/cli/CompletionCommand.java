@@ -3,6 +3,7 @@ package io.jenkins.plugins.greyrelease.cli;
 import io.jenkins.plugins.greyrelease.cli.option.BaseCommand;
 import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -49,7 +50,9 @@ final class CompletionCommand extends BaseCommand {
     private static final String COMMAND_IN_FISH = """
             function __grey_command
                 set -l words (string match -v -- --debug (commandline -opc))
-                test "$words[2]" = $argv[1]
+                test "$words[2]" = $argv[1]; and begin
+                    test (count $argv) = 1; or test "$words[3]" = $argv[2]
+                end
             end
             """;
 
@@ -137,10 +140,19 @@ final class CompletionCommand extends BaseCommand {
 
     private static String options(String grey, String command, CommandLine line) {
         return line.getCommandSpec().options().stream()
-                .filter(option -> !option.hidden() && option.longestName().startsWith("--"))
-                .map(option -> "\ncomplete -c " + grey + " -n '__grey_command " + command + "' -l "
-                        + option.longestName().substring(2) + value(option) + " -d "
-                        + quoted(summary(option)))
+                        .filter(option ->
+                                !option.hidden() && option.longestName().startsWith("--"))
+                        .map(option -> "\ncomplete -c " + grey + " -n '__grey_command " + command + "'" + names(option)
+                                + value(option) + " -d " + quoted(summary(option)))
+                        .collect(Collectors.joining())
+                + commands(line)
+                        .map(each -> options(grey, command + " " + each.getKey(), each.getValue()))
+                        .collect(Collectors.joining());
+    }
+
+    private static String names(OptionSpec option) {
+        return Arrays.stream(option.names())
+                .map(name -> name.startsWith("--") ? " -l " + name.substring(2) : " -s " + name.substring(1))
                 .collect(Collectors.joining());
     }
 

@@ -1,5 +1,7 @@
 package io.jenkins.plugins.greyrelease.cli;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.jenkins.plugins.greyrelease.cli.live.ModesAdvice;
 import io.jenkins.plugins.greyrelease.cli.option.CompletionCandidates;
 import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
@@ -15,6 +17,7 @@ import io.jenkins.plugins.greyrelease.kube.fleet.ClusterSpec;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetSpec;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import io.jenkins.plugins.greyrelease.runtime.LiveScheduler;
 import io.jenkins.plugins.greyrelease.runtime.NameSuggestions;
 import java.io.IOException;
@@ -38,16 +41,16 @@ import picocli.CommandLine.Option;
             "Supports Kubernetes 1.23 to 1.36, and lists what works differently in each cluster's version.",
             "",
             "  grey doctor --fleet fleet.yaml",
-            "  grey doctor --context gd9-a,gd9-b --namespace shop,web",
+            "  grey doctor --context gd9-a,gd9-b -n shop,web",
             "",
             "Exits with code 1 if a check fails or a permission is" + " missing, and 3 if a cluster is unreachable."
         })
 final class DoctorCommand extends FleetCommand {
 
     @Option(
-            names = "--namespace",
+            names = {"-n", "--namespace"},
             split = ",",
-            paramLabel = "NAME",
+            paramLabel = "NAMESPACE",
             description = "Namespaces in which to check permissions (default: the namespaces that the"
                     + " fleet lists for each cluster, or all namespaces if it lists none).")
     private List<String> namespaces = List.of();
@@ -60,6 +63,9 @@ final class DoctorCommand extends FleetCommand {
             description = "Pipeline steps that you intend to run (default: canaryBatch)."
                     + " A missing permission counts as a failure only if one of these steps needs it.")
     private List<String> steps = List.of("canaryBatch");
+
+    /** The findings for {@code -o json}, by cluster. */
+    private final Map<String, ObjectNode> findings = new LinkedHashMap<>();
 
     @Override
     public Integer call() throws IOException {
@@ -86,12 +92,18 @@ final class DoctorCommand extends FleetCommand {
             for (Map.Entry<String, CompletableFuture<ClusterCheck>> each : all.entrySet()) {
                 code = Math.max(code, report(each.getKey(), each.getValue()));
                 if (!each.getValue().isCompletedExceptionally()) {
-                    modes.get(each.getKey()).join().forEach(remark -> out().println("        note: " + remark));
+                    modes.get(each.getKey()).join().forEach(remark -> note(each.getKey(), remark));
                 }
                 out().flush();
             }
         }
+        output.setResult(Map.of("clusters", List.copyOf(findings.values())));
         return code;
+    }
+
+    private void note(String cluster, String text) {
+        out().println("        note: " + text);
+        findings.get(cluster).withArrayProperty("notes").add(text);
     }
 
     /**
@@ -127,6 +139,8 @@ final class DoctorCommand extends FleetCommand {
 
     /** Prints the findings for a cluster and returns its exit code. */
     private int report(String cluster, CompletableFuture<ClusterCheck> found) {
+        ObjectNode json = Json.createObjectNode().put("cluster", cluster).put("ok", false);
+        findings.put(cluster, json);
         ClusterCheck checkup;
         try {
             checkup = found.join();
@@ -136,6 +150,7 @@ final class DoctorCommand extends FleetCommand {
             }
 
             out().println("not ok  " + cause.cluster() + ": " + cause.words());
+            json.put("error", cause.words());
             return cause.status() == 0 || cause.unreachable() ? ExitCodes.OPEN : ExitCodes.FAILED;
         }
         boolean ok =
@@ -147,10 +162,25 @@ final class DoctorCommand extends FleetCommand {
                         ? ", all namespaces"
                         : ", namespaces " + String.join(", ", checkup.namespaces())));
         checkup.problems().forEach(problem -> out().println("        " + problem));
-        checkup.remarks().forEach(remark -> out().println("        note: " + remark));
-        checkup.server().limits().forEach(limit -> out().println("        note: " + limit));
+        describe(checkup, json.put("ok", ok));
+        checkup.remarks().forEach(remark -> note(cluster, remark));
+        checkup.server().limits().forEach(limit -> note(cluster, limit));
         checkup.lacks().forEach(lacks -> printMissingPermissions(checkup, lacks));
         return ok ? ExitCodes.OK : ExitCodes.FAILED;
+    }
+
+    private void describe(ClusterCheck checkup, ObjectNode json) {
+        json.put("version", String.valueOf(checkup.server().version()))
+                .put("user", checkup.user().orElse(""));
+        checkup.namespaces().forEach(json.putArray("namespaces")::add);
+        checkup.problems().forEach(json.putArray("problems")::add);
+        json.putArray("notes");
+        ArrayNode missing = json.putArray("missing");
+        for (ClusterCheck.MissingPermissions lacks : checkup.lacks()) {
+            ObjectNode role =
+                    missing.addObject().put("role", lacks.role().name()).put("required", isWanted(lacks.role()));
+            lacks.lacks().stream().map(RbacPermission.Missing::describe).forEach(role.putArray("permissions")::add);
+        }
     }
 
     private void printMissingPermissions(ClusterCheck checkup, ClusterCheck.MissingPermissions lacks) {

@@ -1,8 +1,10 @@
 package io.jenkins.plugins.greyrelease.cli;
 
 import io.jenkins.plugins.greyrelease.cli.live.LiveSession;
+import io.jenkins.plugins.greyrelease.cli.option.BaseCommand;
 import io.jenkins.plugins.greyrelease.cli.option.Consoles;
 import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
+import io.jenkins.plugins.greyrelease.cli.option.FleetOptions;
 import io.jenkins.plugins.greyrelease.events.EventDestination;
 import io.jenkins.plugins.greyrelease.events.EventsService;
 import io.jenkins.plugins.greyrelease.http.ServiceLogin;
@@ -16,6 +18,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
@@ -35,9 +38,12 @@ import picocli.CommandLine.ParameterException;
                     + " process sends events and the others stand by. In a terminal, without --to or"
                     + " --name, the command only displays events and saves no position."
         })
-final class EventsCommand extends FleetCommand {
+final class EventsCommand extends BaseCommand {
     private static final int STOPPING_SECONDS = 10;
     private static final int HOLDER_ID_LENGTH = 8;
+
+    @Mixin
+    private FleetOptions clusters;
 
     @Option(
             names = "--to",
@@ -63,8 +69,8 @@ final class EventsCommand extends FleetCommand {
     private String login;
 
     @Option(
-            names = "--namespace",
-            paramLabel = "NAME",
+            names = {"-n", "--namespace"},
+            paramLabel = "NAMESPACE",
             defaultValue = "default",
             description =
                     "Namespace, in each cluster, that holds the destination's Lease and its saved position in the event stream (default: ${DEFAULT-VALUE}).")

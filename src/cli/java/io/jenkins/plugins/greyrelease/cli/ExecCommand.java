@@ -22,10 +22,10 @@ import picocli.CommandLine.Spec;
                     + " clusters. Identical output is shown once, with the names of the pods. Exits with"
                     + " code 1 if the command fails in any pod, and 3 if a cluster is unreachable.",
             "",
-            "  grey exec --app shop/cart -- cat /etc/resolv.conf",
-            "  grey exec --app shop/cart --image 2.0 --as-user app 'jcmd 1 VM.flags | head'"
+            "  grey exec shop/cart -- cat /etc/resolv.conf",
+            "  grey exec shop/cart --image 2.0 --as-user app 'jcmd 1 VM.flags | head'"
         })
-final class ExecCommand extends FleetCommand {
+final class ExecCommand extends ChangeCommand {
 
     @Mixin
     private AppOption app;
@@ -35,9 +35,9 @@ final class ExecCommand extends FleetCommand {
 
     @Parameters(
             arity = "1..*",
-            paramLabel = "COMMAND",
+            paramLabel = "[APP] COMMAND",
             description =
-                    "Program to run and its arguments, after '--'. If the command is given as a single string, the container's sh runs it as a shell command.")
+                    "The app as [NAMESPACE/]NAME, unless --app is set. Then the program to run and its arguments, after '--'. If the command is given as a single string, the container's sh runs it as a shell command.")
     private List<String> command;
 
     /** Called by picocli with this command's specification. */
@@ -48,11 +48,26 @@ final class ExecCommand extends FleetCommand {
 
     @Override
     public Integer call() throws IOException {
+        List<String> words = command;
+        if (!app.given() && startsWithApp()) {
+            app.setArgument(command.get(0));
+            words = command.subList(1, command.size());
+        }
         Map<String, Object> given = options.given();
         given.put("app", app.argument());
         given.put("namespace", app.namespace());
-        given.put("command", command.size() == 1 ? command.get(0) : command);
+        if (words.isEmpty()) {
+            throw usageError(
+                    "the command is missing. Add it after '--', as in: grey exec " + app.qualifiedName() + " -- date");
+        }
+        given.put("command", words.size() == 1 ? words.get(0) : words);
         PodExecArgs args = PodExecArgs.from(given);
         return run(args);
+    }
+
+    /** A word after {@code --} is never the app. Otherwise, a forgotten app would turn the program into an app. */
+    private boolean startsWithApp() {
+        List<String> all = spec.commandLine().getParseResult().expandedArgs();
+        return !all.contains("--") || command.size() > all.size() - all.indexOf("--") - 1;
     }
 }

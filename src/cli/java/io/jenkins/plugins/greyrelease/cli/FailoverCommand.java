@@ -33,15 +33,15 @@ import picocli.CommandLine.Mixin;
             "Moves the apps of a cluster or data centre to other clusters. Pods start in the target"
                     + " clusters before the source clusters are scaled down. Before it moves anything, the command lists the apps that cannot be moved, with the reason. Rerun the command to resume an interrupted failover.",
             "",
-            "  grey failover --from idc:gd9 --to idc:nh" + " --namespaces shop,pay --plan    show the plan only",
-            "  grey failover --from idc:gd9 --to idc:nh --namespaces shop,pay",
-            "  grey failover --from idc:gd9 --to idc:nh" + " --namespaces shop,pay --back    move the apps back",
+            "  grey failover --from idc:gd9 --to idc:nh -n shop,pay --dry-run    show the plan only",
+            "  grey failover --from idc:gd9 --to idc:nh -n shop,pay",
+            "  grey failover --from idc:gd9 --to idc:nh -n shop,pay --back    move the apps back",
             "",
             "Exits with code 0 on success, 1 if some apps were not moved, 2 if the"
                     + " failover was rejected and nothing was changed, and 3 if a cluster is"
                     + " unreachable. After code 3, rerun the command later."
         })
-final class FailoverCommand extends FleetCommand {
+final class FailoverCommand extends ChangeCommand {
     private static final DateTimeFormatter CLOCK =
             DateTimeFormatter.ofPattern("HH:mm:ss").withZone(ZoneId.systemDefault());
 
@@ -50,7 +50,7 @@ final class FailoverCommand extends FleetCommand {
 
     @Override
     public Integer call() throws IOException {
-        ClusterFailoverArgs args = options.args();
+        ClusterFailoverArgs args = options.args(dryRun);
         try (LiveSession session = LiveSession.open(clusters, err())) {
             FailoverScope scope = args.scope(session.fleet());
             if (!args.settings().dryRun() && !confirmed(session, args)) {
@@ -65,6 +65,7 @@ final class FailoverCommand extends FleetCommand {
                     session.ids(),
                     new Terminal(session));
             FailoverResult result = await(failover);
+            output.setResult(ClusterFailoverRun.map(result, args.settings().back()));
             if (!result.reason().isEmpty()) {
                 err().println("grey: " + result.reason());
             }
@@ -88,7 +89,7 @@ final class FailoverCommand extends FleetCommand {
         }
         String question = (args.settings().back() ? "Undo the failover of" : "Fail over") + " the apps from "
                 + String.join(", ", args.from()) + " to " + String.join(", ", args.to())
-                + "? (--plan lists the affected apps)";
+                + "? (--dry-run lists the affected apps)";
         return new BatchCheck(new CheckOptions(), System.in, session.person()).confirmed(question, out()::println);
     }
 

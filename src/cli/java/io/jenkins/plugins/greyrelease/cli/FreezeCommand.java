@@ -3,7 +3,7 @@ package io.jenkins.plugins.greyrelease.cli;
 import io.jenkins.plugins.greyrelease.approval.ApprovalWindow;
 import io.jenkins.plugins.greyrelease.cli.live.FreezeStatus;
 import io.jenkins.plugins.greyrelease.cli.live.LiveSession;
-import io.jenkins.plugins.greyrelease.cli.option.AppOption;
+import io.jenkins.plugins.greyrelease.cli.option.AppArgument;
 import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
 import io.jenkins.plugins.greyrelease.cli.option.TaskOptions;
 import io.jenkins.plugins.greyrelease.kube.fleet.ClusterSpec;
@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import picocli.CommandLine.Command;
@@ -63,7 +64,7 @@ final class FreezeCommand implements Runnable {
     }
 
     /** A command that changes one freeze in each selected cluster. */
-    abstract static class Change extends FleetCommand {
+    abstract static class Change extends ChangeCommand {
         @Parameters(paramLabel = "NAME", description = "Name of the freeze, such as year-end.")
         String name;
 
@@ -75,6 +76,11 @@ final class FreezeCommand implements Runnable {
 
         /** Reports the clusters in which the change has failed, and returns the exit code. */
         int reportErrors(FleetResponses<Boolean> results, String verb) {
+            List<String> changed = results.answers().keySet().stream()
+                    .filter(results.answers()::get)
+                    .toList();
+            output.setResult(
+                    new TreeMap<>(Map.of("name", name, "changed", changed, "silent", silent(results.errors()))));
             if (results.errors().isEmpty()) {
                 return ExitCodes.OK;
             }
@@ -155,7 +161,7 @@ final class FreezeCommand implements Runnable {
                 checkEnd(freeze, now);
                 FleetResponses<Boolean> results = apply(session, store -> store.set(freeze));
                 if (!results.answers().isEmpty()) {
-                    out().println("set " + name + " in "
+                    out().println((dryRun.isSet() ? "would set " : "set ") + name + " in "
                             + String.join(", ", results.answers().keySet()) + ": " + FreezeStatus.schedule(freeze));
                 }
                 return reportErrors(results, "set");
@@ -225,7 +231,8 @@ final class FreezeCommand implements Runnable {
                         .filter(results.answers()::get)
                         .toList();
                 if (!lifted.isEmpty()) {
-                    out().println("lifted " + name + " in " + String.join(", ", lifted));
+                    out().println((dryRun.isSet() ? "would lift " : "lifted ") + name + " in "
+                            + String.join(", ", lifted));
                 } else if (results.errors().isEmpty()) {
                     err().println("grey: no selected cluster has a freeze named '" + name
                             + "'. Check the name with 'grey freeze list'");
@@ -247,6 +254,9 @@ final class FreezeCommand implements Runnable {
             try (LiveSession session = LiveSession.open(clusters, err())) {
                 FreezeStatus status = LiveSession.await(FreezeStatus.read(session));
                 status.listing(session.scheduler().now()).forEach(out()::println);
+                Map<String, Object> result = status.json(session.scheduler().now());
+                result.put("silent", silent(status.unread()));
+                output.setResult(result);
                 return reportMissing(status.unread());
             }
         }
@@ -258,11 +268,11 @@ final class FreezeCommand implements Runnable {
             description = {
                 "Exempts one app from all freezes of the selected clusters for a limited time. Records the user and the reason.",
                 "",
-                "  grey freeze override --app shop/cart --reason 'INC-42: checkout fails'"
+                "  grey freeze override shop/cart --reason 'INC-42: checkout fails'"
             })
-    static final class OverrideFreezes extends FleetCommand {
+    static final class OverrideFreezes extends ChangeCommand {
         @Mixin
-        private AppOption app;
+        private AppArgument app;
 
         private final TaskOptions options =
                 new TaskOptions(FreezeOverrideArgs.SPEC, Set.of("app", "namespace", "clusters"));

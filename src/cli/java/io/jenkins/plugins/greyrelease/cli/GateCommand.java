@@ -1,7 +1,7 @@
 package io.jenkins.plugins.greyrelease.cli;
 
 import io.jenkins.plugins.greyrelease.cli.live.LiveSession;
-import io.jenkins.plugins.greyrelease.cli.option.AppOption;
+import io.jenkins.plugins.greyrelease.cli.option.AppArgument;
 import io.jenkins.plugins.greyrelease.cli.option.Connections;
 import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
 import io.jenkins.plugins.greyrelease.cli.option.FleetOptions;
@@ -24,7 +24,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
@@ -40,8 +42,8 @@ import picocli.CommandLine.Option;
                     + " at a past time. Use this command to tune --tolerance and --false-alarms. Exits with"
                     + " code 0 if the gate would have passed, and 1 if it would have failed.",
             "",
-            "  grey gate --replay 2026-12-20T10:15:00Z --fleet fleet.yaml --clusters gd9-a --app shop/cart \\",
-            "    --old cart-79445f78d9 --new cart-x7f2a-86b9c8f58f --tolerance 10",
+            "  grey gate --replay 2026-12-20T10:15:00Z --fleet fleet.yaml --clusters gd9-a shop/cart"
+                    + " --old cart-79445f78d9 --new cart-x7f2a-86b9c8f58f --tolerance 10",
             "",
             "Run 'kubectl get replicasets' to find the ReplicaSet names for --old and --new."
         })
@@ -49,7 +51,7 @@ final class GateCommand extends FleetCommand {
     private static final Pattern REPLICA_SET = Pattern.compile("([a-z0-9.-]+)-([a-z0-9]+)");
 
     @Mixin
-    private AppOption app;
+    private AppArgument app;
 
     @Mixin
     private GateOptions gate;
@@ -98,6 +100,15 @@ final class GateCommand extends FleetCommand {
                     GateReplay.of(args, clusterMetrics, from, scheduler, line -> err().println("grey: " + line)));
             out().println(result.verdict() + " after " + Durations.shown(result.after()) + ": " + result.description());
             out().println("action: " + result.action());
+            output.setResult(new TreeMap<>(Map.of(
+                    "verdict",
+                    result.verdict(),
+                    "action",
+                    result.action(),
+                    "description",
+                    result.description(),
+                    "afterSeconds",
+                    result.after().toSeconds())));
             return result.action().equals("continue") ? ExitCodes.OK : ExitCodes.FAILED;
         }
     }

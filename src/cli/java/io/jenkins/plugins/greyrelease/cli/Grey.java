@@ -2,6 +2,7 @@ package io.jenkins.plugins.greyrelease.cli;
 
 import io.jenkins.plugins.greyrelease.cli.bench.BenchCommand;
 import io.jenkins.plugins.greyrelease.cli.init.InitCommand;
+import io.jenkins.plugins.greyrelease.cli.option.CommonOptions;
 import io.jenkins.plugins.greyrelease.cli.option.Connections;
 import io.jenkins.plugins.greyrelease.cli.option.Consoles;
 import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
@@ -43,6 +44,7 @@ public final class Grey implements Runnable {
             LivePlanCommand.class,
             RehearseCommand.class,
             RunCommand.class,
+            UndoCommand.class,
             StatusCommand.class,
             HistoryCommand.class,
             VersionsCommand.class,
@@ -143,8 +145,7 @@ public final class Grey implements Runnable {
                         // Print the help before PlainOutput is installed, so that the help keeps its colours.
                         return helpExitCode;
                     }
-                    command.setOut(new PlainOutput(out)).setErr(plainErr);
-                    return new CommandLine.RunLast().execute(parsed);
+                    return CommonOptions.execute(parsed, new PlainOutput(out), plainErr);
                 })
                 .setExecutionExceptionHandler(
                         (failure, where, parsed) -> CommandFailures.report(failure, where, plainErr, grey.debug));

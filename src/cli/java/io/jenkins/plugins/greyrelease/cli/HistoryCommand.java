@@ -4,9 +4,9 @@ import io.jenkins.plugins.greyrelease.cli.live.LiveSession;
 import io.jenkins.plugins.greyrelease.cli.live.ShortImageNames;
 import io.jenkins.plugins.greyrelease.cli.live.SimilarApp;
 import io.jenkins.plugins.greyrelease.cli.live.StatusText;
+import io.jenkins.plugins.greyrelease.cli.option.AppArgument;
 import io.jenkins.plugins.greyrelease.cli.option.Consoles;
 import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
-import io.jenkins.plugins.greyrelease.cli.option.OneApp;
 import io.jenkins.plugins.greyrelease.plan.TextTables;
 import io.jenkins.plugins.greyrelease.release.overview.AppKey;
 import io.jenkins.plugins.greyrelease.release.overview.ClusterProgress.Stage;
@@ -56,7 +56,7 @@ final class HistoryCommand extends FleetCommand {
             DateTimeFormatter.ofPattern("HH:mm").withZone(LOCAL_ZONE);
 
     @Mixin
-    private OneApp app;
+    private AppArgument app;
 
     @Option(
             names = "--since",
@@ -65,21 +65,18 @@ final class HistoryCommand extends FleetCommand {
                     "Omits releases that ended before this time. Use 'today', a date such as 2026-12-01, or a relative duration such as 8h or 7d.")
     private String since;
 
-    @Option(names = "--json", description = "Prints JSON instead of text.")
-    private boolean json;
-
     @Override
     public Integer call() throws IOException {
-        Optional<AppKey> only = app.key();
+        Optional<AppKey> only = app.find();
         try (LiveSession session = LiveSession.open(clusters, err())) {
             Instant from = from(session.scheduler().now());
-            ReleaseHistory history = LiveSession.await(ReleaseHistory.of(session.fleet(), only));
-            if (only.isPresent() && history.errors().isEmpty() && lines(history).isEmpty()) {
-                SimilarApp.requireKnown(session, only.get());
+            ReleaseHistory history = LiveSession.await(ReleaseHistory.of(session.fleet(app.listedNamespace()), only));
+            if (history.errors().isEmpty() && lines(history).isEmpty()) {
+                SimilarApp.requireKnown(session, app);
             }
             ReleaseHistory shown = history.since(from);
-            if (json) {
-                out().println(HistoryJson.of(shown));
+            if (output.isJson()) {
+                output.print(HistoryJson.of(shown) + "\n");
             } else {
                 int width = Consoles.size().columns();
                 List<String> lines = lines(shown);

@@ -2,6 +2,8 @@ package io.jenkins.plugins.greyrelease.cli;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.jenkins.plugins.greyrelease.cli.live.LiveSession;
+import io.jenkins.plugins.greyrelease.cli.live.SimilarApp;
+import io.jenkins.plugins.greyrelease.cli.option.AppArgument;
 import io.jenkins.plugins.greyrelease.cli.option.CompletionCandidates;
 import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
 import io.jenkins.plugins.greyrelease.image.ImageRef;
@@ -13,12 +15,14 @@ import io.jenkins.plugins.greyrelease.image.survey.BaseSurvey;
 import io.jenkins.plugins.greyrelease.image.survey.ContainerImage;
 import io.jenkins.plugins.greyrelease.manifest.ManifestJson;
 import io.jenkins.plugins.greyrelease.plan.TextTables;
+import io.jenkins.plugins.greyrelease.release.overview.AppKey;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code grey images}: shows the base image that each application is built on. */
@@ -67,22 +71,25 @@ final class ImagesCommand extends FleetCommand {
             description = "Exits with code 1 if any app is not built on the released version of its base image.")
     private boolean check;
 
-    @Option(
-            names = "--json",
-            description = "Prints JSON instead of a table, with one entry for each container in each cluster.")
-    private boolean json;
+    @Mixin
+    private AppArgument app;
 
     @Override
     public Integer call() throws IOException {
         try (LiveSession session = LiveSession.open(clusters, err())) {
             Registries known = session.registries();
             check(known);
-            BaseReport all = LiveSession.await(BaseSurvey.of(session.fleet(), known, session.scheduler()));
+            BaseReport all = LiveSession.await(BaseSurvey.of(
+                    session.fleet(app.find().map(AppKey::namespace).or(app::givenNamespace)),
+                    known,
+                    session.scheduler()));
+            if (!all.partial() && all.findings().stream().noneMatch(this::isOfApp)) {
+                SimilarApp.requireKnown(session, app);
+            }
             BaseReport report = all.only(each -> matchesFilters(each, known));
             // The summary counts all apps, including those that --old hides.
             BaseReport shown = old ? report.only(ImagesCommand::isOld) : report;
-            out().print(json ? json(shown) : text(shown.lines(), report.summary()));
-            out().flush();
+            output.print(output.isJson() ? json(shown) : text(shown.lines(), report.summary()));
             return exitCode(report);
         } catch (InterruptedException e) {
             return ExitCodes.ABORTED;
@@ -107,8 +114,13 @@ final class ImagesCommand extends FleetCommand {
         }
     }
 
+    private boolean isOfApp(BaseFinding finding) {
+        return !app.given() || app.name().equals(finding.use().app());
+    }
+
     private boolean matchesFilters(BaseFinding finding, Registries known) {
-        return (types.isEmpty() || types.contains(finding.status().base()))
+        return isOfApp(finding)
+                && (types.isEmpty() || types.contains(finding.status().base()))
                 && (registries.isEmpty() || registries.contains(registry(finding.use(), known)));
     }
 

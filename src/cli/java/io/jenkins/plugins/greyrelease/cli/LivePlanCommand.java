@@ -3,32 +3,31 @@ package io.jenkins.plugins.greyrelease.cli;
 import io.jenkins.plugins.greyrelease.cli.live.BatchCheck;
 import io.jenkins.plugins.greyrelease.cli.live.LiveHost;
 import io.jenkins.plugins.greyrelease.cli.live.LiveSession;
-import io.jenkins.plugins.greyrelease.cli.live.ProblemGroups;
 import io.jenkins.plugins.greyrelease.cli.live.SimilarApp;
+import io.jenkins.plugins.greyrelease.cli.option.AppOption;
 import io.jenkins.plugins.greyrelease.cli.option.BaseCommand;
 import io.jenkins.plugins.greyrelease.cli.option.CheckOptions;
 import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
 import io.jenkins.plugins.greyrelease.cli.option.FleetOptions;
+import io.jenkins.plugins.greyrelease.cli.option.OutputOption;
 import io.jenkins.plugins.greyrelease.cli.option.ReleaseOptions;
 import io.jenkins.plugins.greyrelease.cli.option.TextFiles;
 import io.jenkins.plugins.greyrelease.plan.Plan;
 import io.jenkins.plugins.greyrelease.plan.PlanJson;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.fleet.ReleaseForecast;
-import io.jenkins.plugins.greyrelease.runtime.CountText;
-import io.jenkins.plugins.greyrelease.runtime.LocalTimes;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.release.SavedRelease;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /**
  * {@code grey plan --against live}: shows what {@code grey run} would do with the same arguments, and whether the
@@ -38,7 +37,7 @@ import picocli.CommandLine.Option;
         name = LivePlanCommand.NAME,
         hidden = true,
         mixinStandardHelpOptions = true,
-        customSynopsis = "grey plan --against live (--fleet FILE | --context LIST) --app NAMESPACE/NAME ...",
+        customSynopsis = "grey plan --against live [OPTIONS] [NAMESPACE/]APP",
         description = "Computes a release plan from the pod counts in the real clusters, and reports every"
                 + " problem that would cause the release to be rejected. Sends only access reviews, read"
                 + " requests and dry runs. The actual release will have the same plan hash.")
@@ -59,8 +58,11 @@ final class LivePlanCommand extends BaseCommand {
     @Mixin
     private ReleaseOptions release;
 
-    @Option(names = "--json", description = "Prints JSON instead of a table.")
-    private boolean json;
+    @Mixin
+    private OutputOption output;
+
+    @Parameters(arity = "0..1", paramLabel = AppOption.LABEL, description = "Workload of the app, such as shop/cart.")
+    private String argument;
 
     @Option(
             names = "--out",
@@ -91,6 +93,9 @@ final class LivePlanCommand extends BaseCommand {
             throw usageError("--against: '" + against + "' is not a valid value. The only valid value is 'live'");
         }
         TextFiles.mustBeWritable(outFile);
+        if (argument != null) {
+            release.app().setArgument(argument);
+        }
         return release.app().withKind(this::plan);
     }
 
@@ -117,7 +122,10 @@ final class LivePlanCommand extends BaseCommand {
                         step.name(), release.arguments(step, clusters.selectors()), requestedSpec, forecast);
                 save(saved);
             }
-            return report(forecast, release.app().qualifiedName());
+            return report(
+                    new ReleasePreview(session, out(), err()),
+                    forecast,
+                    release.app().qualifiedName());
         } catch (InterruptedException e) {
             return ExitCodes.ABORTED;
         }
@@ -138,34 +146,16 @@ final class LivePlanCommand extends BaseCommand {
         Files.writeString(outFile, saved.write());
     }
 
-    private int report(ReleaseForecast forecast, String app) {
+    private int report(ReleasePreview preview, ReleaseForecast forecast, String app) {
         Optional<Plan> plan = forecast.plan();
         if (plan.isEmpty()) {
-            err().println("grey: a release of " + app
-                    + (forecast.createsNamespace()
-                            ? " cannot be planned yet. Run it without a plan, or create its namespace first:"
-                            : " would be rejected:"));
-            ProblemGroups.joined(forecast.problems())
-                    .forEach(problem -> err().println("  " + LocalTimes.in(ZoneId.systemDefault(), problem)));
-            err().flush();
-            return forecast.answered() ? ExitCodes.BAD_INPUT : ExitCodes.OPEN;
+            return preview.reportRejection(forecast, app);
         }
-        if (json) {
-            out().print(PlanJson.write(plan.get()));
+        if (output.isJson()) {
+            output.print(PlanJson.write(plan.get()));
         } else {
-            out().println(app + ": " + CountText.of(plan.get().total(), "pod") + " in "
-                    + CountText.of(plan.get().desired().size(), "cluster") + ", plan hash "
-                    + plan.get().hash().substring(0, 16));
-            if (!forecast.resumedRelease().isEmpty()) {
-                out().println("release " + forecast.resumedRelease() + " is in progress and would be resumed");
-            }
-            forecast.remarks().forEach(out()::println);
-            forecast.unproven().forEach(text -> out().println("note: " + text));
-            forecast.already().forEach(cluster -> out().println(cluster + " already runs the new version"));
-            out().println();
-            out().print(plan.get().table());
+            preview.print(forecast, plan.get(), app);
         }
-        out().flush();
         return ExitCodes.OK;
     }
 }

@@ -58,6 +58,13 @@ final class MissedRelease {
                     + " after each batch: --check COMMAND, --ask or --no-check");
             return ExitCodes.BAD_INPUT;
         }
+        if (session.isDryRun()) {
+            String release = releases.missed().get(0).release();
+            return command.reportDryRun(
+                    release,
+                    "would roll back the leftover changes of release " + release + " in " + where
+                            + (resumes ? ", and then release the version that the other clusters run" : ""));
+        }
         out.println(where + ": rolling back the leftover changes of release "
                 + releases.missed().get(0).release() + ", which excluded " + where + " and has ended");
         ReleaseEngine rollouts = session.newEngine();

@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
             "  grey node-labels --file nodes.csv --columns" + " rack=topology.example/rack    preview the changes",
             "  grey node-labels --file nodes.csv --columns rack=topology.example/rack --apply"
         })
-final class NodeLabelsCommand extends FleetCommand {
+final class NodeLabelsCommand extends ChangeCommand {
 
     @Option(
             names = "--file",
@@ -48,6 +48,7 @@ final class NodeLabelsCommand extends FleetCommand {
 
     @Override
     public Integer call() throws IOException {
+        rejectDryRunWithApply(apply);
         Map<String, Object> given = new HashMap<>();
         given.put("file", file);
         given.put("columns", columns.isEmpty() ? null : columns);

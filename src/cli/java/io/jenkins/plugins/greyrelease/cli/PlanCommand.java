@@ -2,6 +2,7 @@ package io.jenkins.plugins.greyrelease.cli;
 
 import io.jenkins.plugins.greyrelease.cli.option.BaseCommand;
 import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
+import io.jenkins.plugins.greyrelease.cli.option.OutputOption;
 import io.jenkins.plugins.greyrelease.cli.option.TextFiles;
 import io.jenkins.plugins.greyrelease.plan.Plan;
 import io.jenkins.plugins.greyrelease.plan.PlanJson;
@@ -22,9 +23,9 @@ import picocli.CommandLine.Option;
         description = {
             "Shows how many new pods each cluster gets in each batch.",
             "",
-            "  grey plan --app cart --batches 1,4,rest --clusters gd9-a=10,gd9-b=10",
-            "  grey plan --app cart --batches 20%%,rest --spread even --fleet fleet.yaml --manifests shop.yaml",
-            "  grey plan --against live --fleet fleet.yaml --app shop/cart --image cart:2.0 --batches 1,rest",
+            "  grey plan shop/cart --batches 1,4,rest --clusters gd9-a=10,gd9-b=10",
+            "  grey plan shop/cart --batches 20%%,rest --spread even --fleet fleet.yaml --manifests shop.yaml",
+            "  grey plan --against live --fleet fleet.yaml shop/cart --image cart:2.0 --batches 1,rest",
             "  grey plan --read plan.json",
             "",
             "With --against live, the command takes the options of 'grey run', counts the pods in the"
@@ -46,8 +47,8 @@ final class PlanCommand extends BaseCommand {
     @Option(names = "--out", paramLabel = "FILE", description = "Saves the plan to this file as JSON.")
     private Path outFile;
 
-    @Option(names = "--json", description = "Prints JSON instead of a table.")
-    private boolean json;
+    @Mixin
+    private OutputOption output;
 
     @Override
     public Integer call() throws IOException {
@@ -57,8 +58,7 @@ final class PlanCommand extends BaseCommand {
         if (outFile != null) {
             Files.writeString(outFile, text);
         }
-        out().print(json ? text : format(plan));
-        out().flush();
+        output.print(output.isJson() ? text : format(plan));
         return ExitCodes.OK;
     }
 

@@ -1,6 +1,7 @@
 package io.jenkins.plugins.greyrelease.cli;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.jenkins.plugins.greyrelease.cli.option.AppOption;
 import io.jenkins.plugins.greyrelease.cli.option.CompletionCandidates;
 import io.jenkins.plugins.greyrelease.cli.option.TextFiles;
 import io.jenkins.plugins.greyrelease.kube.fleet.ClusterSelection;
@@ -22,26 +23,40 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** The options of {@code grey plan}. Options that were not specified may be null. */
 final class PlanInput {
     private static final Pattern COUNTED = Pattern.compile("(.*)=(\\d{1,6})");
 
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec spec;
+
+    @Parameters(
+            arity = "0..1",
+            paramLabel = AppOption.LABEL,
+            description =
+                    "Deployment to plan for, such as shop/cart. For other kinds, write statefulset/NAME or daemonset/NAME as the APP.")
+    private String argument;
+
     @Option(
             names = "--app",
-            paramLabel = "NAME",
-            description = "Name of the Deployment, or statefulset/NAME or daemonset/NAME.")
+            paramLabel = AppOption.LABEL,
+            description = "Specifies the app with an option instead of an argument.")
     private String app;
 
     @Option(
-            names = "--namespace",
-            paramLabel = "NAME",
-            defaultValue = "default",
-            description = "Namespace of the Deployment (default: ${DEFAULT-VALUE}).")
+            names = {"-n", "--namespace"},
+            paramLabel = "NAMESPACE",
+            description = "Namespace of the app (default: 'default').")
     private String namespace;
 
     @Option(
@@ -100,8 +115,9 @@ final class PlanInput {
      * @throws IOException if a file cannot be read
      */
     Plan plan() throws IOException {
+        resolveApp();
         Problems problems = new Problems();
-        if (app == null || app.isBlank()) {
+        if (app.isBlank()) {
             problems.add("--app is required. Specify the name of the Deployment");
         }
         List<BatchSize> sizes = sizes(problems);
@@ -114,6 +130,19 @@ final class PlanInput {
         Map<String, Integer> desired = desired(names, counted, problems);
         problems.throwIfAny("plan");
         return Plan.of(new PlanRequest(app, namespace, names, sizes, how, maxParallel, strict, ""), desired);
+    }
+
+    /** Unlike in the other commands, {@code statefulset/db} has always named a kind here, and not a namespace. */
+    private void resolveApp() {
+        if (app != null && argument != null) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "the app is specified twice, as '" + argument + "' and as '" + app + "'. Remove one of them");
+        }
+        String text = Objects.requireNonNullElse(app == null ? argument : app, "");
+        boolean hasNamespace = AppName.of(text).name().contains("/");
+        namespace = AppOption.namespaceOf(spec, hasNamespace ? text : "", Optional.ofNullable(namespace));
+        app = hasNamespace ? text.substring(text.indexOf('/') + 1) : text;
     }
 
     private List<BatchSize> sizes(Problems problems) {
@@ -190,7 +219,7 @@ final class PlanInput {
         Map<String, Integer> desired = new LinkedHashMap<>();
         List<String> unknown =
                 names.stream().filter(n -> !counted.containsKey(n)).toList();
-        Optional<Integer> defaultReplicas = unknown.isEmpty() || app == null ? Optional.empty() : replicas(problems);
+        Optional<Integer> defaultReplicas = unknown.isEmpty() || app.isBlank() ? Optional.empty() : replicas(problems);
         names.forEach(name -> desired.put(name, counted.getOrDefault(name, defaultReplicas.orElse(0))));
         if (!unknown.isEmpty() && manifests == null) {
             problems.add("--clusters: the pod count is missing for " + String.join(", ", unknown)

@@ -36,7 +36,8 @@ final class PromotionConfirmation {
         return new BatchCheck(command.check(), System.in, session.person()).confirmed(question, command.out()::println);
     }
 
-    private String unchecked(ReleasesInProgress releases) throws InterruptedException {
+    /** Describes the checks that a promotion would skip. */
+    String unchecked(ReleasesInProgress releases) throws InterruptedException {
         String unknown = "Cannot determine which checks would be skipped";
         if (releases.request().isEmpty()) {
             return unknown + ": the release record does not contain the original parameters.";

@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
             "Shows which apps would lose too many pods if one rack failed, and why. With --apply, adds the missing topology spread constraint to one app and rolls out the change in batches.",
             "",
             "  grey racks --label topology.example/rack",
-            "  grey racks --label topology.example/rack --apply shop/cart --check ./smoke-test.sh"
+            "  grey racks --label topology.example/rack shop/cart --apply --check ./smoke-test.sh"
         })
 final class RacksCommand extends AdviceCommand {
     RacksCommand() {
@@ -21,7 +21,7 @@ final class RacksCommand extends AdviceCommand {
 
     @Override
     public Integer call() throws IOException {
-        RackSpreadArgs args = RackSpreadArgs.from(options.given());
+        RackSpreadArgs args = RackSpreadArgs.from(arguments());
         return run(args, args.canaryBatch());
     }
 }

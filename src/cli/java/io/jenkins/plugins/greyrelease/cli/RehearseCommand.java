@@ -6,6 +6,7 @@ import io.jenkins.plugins.greyrelease.cli.option.BaseCommand;
 import io.jenkins.plugins.greyrelease.cli.option.Consoles;
 import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
 import io.jenkins.plugins.greyrelease.cli.option.ExtensionJars;
+import io.jenkins.plugins.greyrelease.cli.option.OutputOption;
 import io.jenkins.plugins.greyrelease.cli.option.TextFiles;
 import io.jenkins.plugins.greyrelease.rehearsal.EngineFactory;
 import io.jenkins.plugins.greyrelease.rehearsal.RandomRehearsal;
@@ -70,16 +71,16 @@ final class RehearseCommand extends BaseCommand {
                     "File in which to log every write request that the Jenkinsfile sends to a cluster. Each line is JSON and contains the object before and after the write.")
     private Path writes;
 
-    @Option(names = "--json", description = "Prints the full trace of the rehearsal as JSON. Progress goes to stderr.")
-    private boolean json;
+    @Mixin
+    private OutputOption output;
 
     @Override
     public Integer call() throws IOException {
         TextFiles.mustBeWritable(report);
         TextFiles.mustBeWritable(trace);
         TextFiles.mustBeWritable(writes);
-        PrintWriter console = json ? err() : out();
-        boolean live = !json && Consoles.isInteractive() && System.getenv("NO_COLOR") == null;
+        PrintWriter console = out();
+        boolean live = !output.isJson() && Consoles.isInteractive() && System.getenv("NO_COLOR") == null;
         RehearsalProgress progress = live ? new LiveProgress(console) : new LogProgress(console);
         EngineFactory engine = (fleet, registries, scheduler, ids) -> new ReleaseEngine(
                 () -> fleet, () -> registries, scheduler, ids, ExtensionJars.installed(), "grey-rehearse");
@@ -93,9 +94,8 @@ final class RehearseCommand extends BaseCommand {
         if (trace != null) {
             Files.writeString(trace, TraceText.of(result.trace()));
         }
-        if (json) {
-            out().print(TraceJson.of(result.trace()));
-            out().flush();
+        if (output.isJson()) {
+            output.print(TraceJson.of(result.trace()));
         }
         printSummary(result, console);
         return exitCode(result);

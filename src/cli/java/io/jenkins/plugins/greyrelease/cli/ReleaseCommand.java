@@ -2,6 +2,7 @@ package io.jenkins.plugins.greyrelease.cli;
 
 import io.jenkins.plugins.greyrelease.cli.live.LiveSession;
 import io.jenkins.plugins.greyrelease.cli.live.SimilarApp;
+import io.jenkins.plugins.greyrelease.cli.option.AppArgument;
 import io.jenkins.plugins.greyrelease.cli.option.AppOption;
 import io.jenkins.plugins.greyrelease.cli.option.CheckOptions;
 import io.jenkins.plugins.greyrelease.cli.option.CompletionCandidates;
@@ -17,6 +18,8 @@ import io.jenkins.plugins.greyrelease.release.remote.RemoteCommand.Result;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -27,11 +30,11 @@ import picocli.CommandLine.Option;
  * cluster, where the release's owner reads it. The owner is Jenkins or another {@code grey} process. If the release has
  * no owner, this process takes the release over.
  */
-abstract class ReleaseCommand extends FleetCommand {
+abstract class ReleaseCommand extends ChangeCommand {
     private final Command order;
 
     @Mixin
-    private AppOption app;
+    private AppArgument app;
 
     @Option(
             names = "--without",
@@ -94,7 +97,7 @@ abstract class ReleaseCommand extends FleetCommand {
             if (releases.releases().size() > 1) {
                 return reportAmbiguousRelease(releases, appName);
             }
-            if (!confirmed(session, releases)) {
+            if (!dryRun.isSet() && !confirmed(session, releases)) {
                 err().println("grey: cancelled. No command was sent to the release");
                 return ExitCodes.ABORTED;
             }
@@ -131,7 +134,8 @@ abstract class ReleaseCommand extends FleetCommand {
                                 : "grey: no release of " + appName + " is in progress in "
                                         + String.join(", ", releases.others())
                                         + (order == Command.ROLL_BACK_NOW
-                                                ? ". To roll back to the previous version, run: " + earlierVersionHint()
+                                                ? ". To undo the last finished release, run: "
+                                                        + ResumeHint.undo(spec, appName)
                                                 : ""));
         return ExitCodes.BAD_INPUT;
     }
@@ -147,8 +151,39 @@ abstract class ReleaseCommand extends FleetCommand {
         return ExitCodes.BAD_INPUT;
     }
 
+    /** Returns the keys that the JSON has unless this process runs the release to its end. */
+    Map<String, Object> result(String release, String message) {
+        return new TreeMap<>(
+                Map.of("app", app.qualifiedName(), "release", release, "command", spec.name(), "message", message));
+    }
+
+    /** Prints what a dry run would do, and returns the exit code. */
+    int reportDryRun(String release, String message) {
+        out().println(message);
+        output.setResult(result(release, message));
+        return ExitCodes.OK;
+    }
+
+    private int preview(LiveSession session, ReleasesInProgress releases, ReleasesInProgress.Locked first)
+            throws InterruptedException {
+        List<String> names = releases.clusters(first.release());
+        String state = releases.rollsBack() ? "rolling back" : releases.paused().isEmpty() ? "not paused" : "paused";
+        return reportDryRun(
+                first.release(),
+                "would send '" + spec.name() + "' to release " + first.release() + " of " + app.qualifiedName()
+                        + (names.isEmpty() ? "" : " in " + String.join(", ", names))
+                        + (without.isEmpty() ? "" : ", excluding " + String.join(", ", without))
+                        + ". The release is " + state
+                        + (order == Command.PROMOTE_NOW
+                                ? ". " + new PromotionConfirmation(this, session).unchecked(releases)
+                                : ""));
+    }
+
     private int send(LiveSession session, ReleasesInProgress releases, ReleasesInProgress.Locked first)
             throws InterruptedException {
+        if (dryRun.isSet()) {
+            return preview(session, releases, first);
+        }
         RemoteCommand remoteCommand = new RemoteCommand(
                 first,
                 app.namespace(),
@@ -161,6 +196,9 @@ abstract class ReleaseCommand extends FleetCommand {
             String message = acknowledged.responseText().orElse("the command was received by " + acknowledged.holder());
             out().println(message);
             out().println("release owner: " + acknowledged.holder());
+            Map<String, Object> json = result(first.release(), message);
+            json.put("owner", acknowledged.holder());
+            output.setResult(json);
             return acknowledged.refused() ? ExitCodes.BAD_INPUT : ExitCodes.OK;
         }
         if (result instanceof Result.NotAcknowledged unheard) {

@@ -6,6 +6,8 @@ import io.jenkins.plugins.greyrelease.cli.option.Consoles;
 import io.jenkins.plugins.greyrelease.release.Release;
 import io.jenkins.plugins.greyrelease.release.remote.ReleasesInProgress;
 import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -53,7 +55,7 @@ final class ReleaseCommandSet {
                         + " after Ctrl-C or a crash, this command takes the release over and runs it to"
                         + " the end. In that case, specify --check, --ask or --no-check.",
                 "",
-                "  grey resume --fleet fleet.yaml --app shop/cart --check './smoke.sh'"
+                "  grey resume shop/cart --check './smoke.sh'"
             })
     static final class Resume extends Checked {
 
@@ -70,7 +72,7 @@ final class ReleaseCommandSet {
                 "Advances a release to its next batch without waiting for the check or approval of the"
                         + " current batch, even if the release is paused. Later batches are checked as usual.",
                 "",
-                "  grey next --fleet fleet.yaml --app shop/cart"
+                "  grey next shop/cart"
             })
     static final class Next extends Checked {
 
@@ -106,7 +108,8 @@ final class ReleaseCommandSet {
     @Command(
             name = "rollback",
             mixinStandardHelpOptions = true,
-            description = "Rolls back the release in progress, in every cluster that it has changed.")
+            description =
+                    "Rolls back the release in progress, in every cluster that it has changed. For a finished release, use 'grey undo'.")
     static final class Rollback extends ReleaseCommand {
         @Option(
                 names = "--release",
@@ -121,7 +124,14 @@ final class ReleaseCommandSet {
 
         @Override
         public Integer call() throws IOException {
-            return release == null ? super.call() : new UndoCommand(this, release).run();
+            if (release == null) {
+                return super.call();
+            }
+            Map<String, Object> arguments = new LinkedHashMap<>(Map.of("release", release));
+            if (!without().isEmpty()) {
+                arguments.put("without", without());
+            }
+            return new TerminalUndo(this, app(), false).run(arguments);
         }
     }
 

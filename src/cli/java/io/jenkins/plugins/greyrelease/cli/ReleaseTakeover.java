@@ -149,7 +149,9 @@ final class ReleaseTakeover {
         ended.thenRun(() -> received.complete(null));
         LiveSession.await(received);
         try {
-            out.println(LiveSession.await(run.release().command(Command.PAUSE, session.person())));
+            String message = String.valueOf(LiveSession.await(run.release().command(Command.PAUSE, session.person())));
+            out.println(message);
+            session.setResult(command.result(currentReleases.releases().get(0), message));
         } catch (CompletionException e) {
             err.println("grey: " + Causes.describe(e));
             return ExitCodes.BAD_INPUT;

@@ -1,13 +1,12 @@
 package io.jenkins.plugins.greyrelease.cli;
 
 import io.jenkins.plugins.greyrelease.cli.live.LiveSession;
-import io.jenkins.plugins.greyrelease.cli.option.BaseCommand;
 import io.jenkins.plugins.greyrelease.cli.option.CheckOptions;
 import io.jenkins.plugins.greyrelease.cli.option.Consoles;
 import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
 import io.jenkins.plugins.greyrelease.cli.option.FileOptions;
-import io.jenkins.plugins.greyrelease.cli.option.FleetOptions;
 import io.jenkins.plugins.greyrelease.cli.option.ReleaseOptions;
+import io.jenkins.plugins.greyrelease.cli.option.ResumeHint;
 import io.jenkins.plugins.greyrelease.cli.option.TextFiles;
 import io.jenkins.plugins.greyrelease.cli.pipeline.FileRun;
 import io.jenkins.plugins.greyrelease.step.release.ReleaseRequest;
@@ -26,18 +25,15 @@ import picocli.CommandLine.Option;
         description = {
             "Releases an app to real clusters in batches and waits until the release ends. Can also run a whole Jenkinsfile. Rerun the same command to resume a release in progress.",
             "",
-            "  grey run --fleet fleet.yaml --app shop/cart --image cart:2.0 --batches 1,4,rest --check './smoke.sh'",
-            "  grey run --context gd9-a,gd9-b --app shop/cart --image cart:2.0 --batches 1,rest --ask",
-            "  grey run --context gd9-a --app shop/cart --earlier --batches rest",
+            "  grey run --fleet fleet.yaml shop/cart --image cart:2.0 --batches 1,4,rest --check './smoke.sh'",
+            "  grey run --context gd9-a,gd9-b shop/cart --image cart:2.0 --batches 1,rest --ask",
+            "  grey run cart -n shop --image cart:2.0 --batches 1,rest --dry-run",
             "  grey run Jenkinsfile --fleet fleet.yaml --param TAG=2.0 --skip junit,archiveArtifacts"
         })
-final class RunCommand extends BaseCommand {
+final class RunCommand extends ChangeCommand {
 
     @Mixin
     private FileOptions file;
-
-    @Mixin
-    private FleetOptions clusters;
 
     @Mixin
     private ReleaseOptions release;
@@ -70,6 +66,17 @@ final class RunCommand extends BaseCommand {
         if (file.given() && file.name().endsWith(".json")) {
             throw usageError(
                     file.name() + " is not a Jenkinsfile. To run a saved plan, use: grey run --plan " + file.name());
+        }
+        if (!release.app().given() && (release.given() || plan != null)) {
+            file.takeApp().ifPresent(release.app()::setArgument);
+        }
+        if (file.given() && dryRun.isSet()) {
+            throw usageError(
+                    "--dry-run cannot be combined with a Jenkinsfile, because its sh steps can change anything. To run it on simulated clusters, use: grey rehearse "
+                            + ResumeHint.quoted(file.name()));
+        }
+        if (report != null && dryRun.isSet()) {
+            throw usageError("--report cannot be combined with --dry-run, which runs no release to report on");
         }
         file.verify();
         TextFiles.mustBeWritable(report);

@@ -6,9 +6,9 @@ import io.jenkins.plugins.greyrelease.cli.live.FreezeStatus;
 import io.jenkins.plugins.greyrelease.cli.live.LiveSession;
 import io.jenkins.plugins.greyrelease.cli.live.SimilarApp;
 import io.jenkins.plugins.greyrelease.cli.live.StatusText;
+import io.jenkins.plugins.greyrelease.cli.option.AppArgument;
 import io.jenkins.plugins.greyrelease.cli.option.Consoles;
 import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
-import io.jenkins.plugins.greyrelease.cli.option.OneApp;
 import io.jenkins.plugins.greyrelease.cli.option.PlainOutput;
 import io.jenkins.plugins.greyrelease.cli.option.ResumeHint;
 import io.jenkins.plugins.greyrelease.failover.OpenMove;
@@ -47,7 +47,7 @@ import picocli.CommandLine.Option;
             "",
             "  grey status                          all apps that are being released",
             "  grey status --watch                  refresh until Ctrl-C",
-            "  grey status --app shop/cart --json   one app, as JSON"
+            "  grey status shop/cart -o json        one app, as JSON"
         })
 final class StatusCommand extends FleetCommand {
 
@@ -62,21 +62,20 @@ final class StatusCommand extends FleetCommand {
     private volatile FreezeStatus freezes = FreezeStatus.NONE;
 
     @Mixin
-    private OneApp app;
-
-    @Option(names = "--watch", description = "Refreshes the status whenever it changes, until you press Ctrl-C.")
-    private boolean watch;
+    private AppArgument app;
 
     @Option(
-            names = "--json",
-            description = "Prints JSON instead of text. With --watch, prints one line for each change.")
-    private boolean json;
+            names = {"-w", "--watch"},
+            description =
+                    "Refreshes the status whenever it changes, until you press Ctrl-C. With -o json, prints one line for each change.")
+    private boolean watch;
 
     @Override
     public Integer call() throws IOException {
-        Optional<AppKey> only = app.key();
+        Optional<AppKey> only = app.find();
         try (LiveSession session = LiveSession.open(clusters, err());
-                FleetWatch fleet = new FleetWatch(session.fleet(), only, app.kind(), session.scheduler())) {
+                FleetWatch fleet =
+                        new FleetWatch(session.fleet(app.listedNamespace()), only, app.kind(), session.scheduler())) {
             CompletableFuture<Void> listed = CompletableFuture.allOf(
                     readFreezes(session),
                     only.isEmpty() ? listFailovers(session) : CompletableFuture.completedFuture(null));
@@ -85,12 +84,15 @@ final class StatusCommand extends FleetCommand {
             if (only.isPresent() && first.stream().allMatch(each -> each.apps().isEmpty())) {
                 return reportUnknownApp(only.get(), fleet, first);
             }
+            if (first.stream()
+                    .allMatch(each -> each.apps().isEmpty() && each.outage().isEmpty())) {
+                SimilarApp.requireKnown(session, app);
+            }
             if (watch) {
                 new Screen(session).show(fleet);
                 return ExitCodes.OK;
             }
-            out().print(text(first, session.scheduler().now(), Consoles.size().columns()));
-            out().flush();
+            output.print(text(first, session.scheduler().now(), Consoles.size().columns()));
             return failovers(first).isUnfinished() || !labelled.errors().isEmpty() ? ExitCodes.OPEN : exitCode(first);
         } catch (InterruptedException e) {
             // Ctrl-C is the normal way to end --watch. Without --watch, an interrupted command must not exit with code
@@ -101,7 +103,7 @@ final class StatusCommand extends FleetCommand {
 
     /** Lists the Deployments that have failover labels. With {@code --watch}, repeats the listing periodically. */
     private CompletableFuture<Void> listFailovers(LiveSession session) {
-        return OpenMove.list(session.fleet()).thenAccept(found -> {
+        return OpenMove.list(session.fleet(app.listedNamespace())).thenAccept(found -> {
             labelled = found;
             if (watch) {
                 session.scheduler().after(FAILOVER_INTERVAL, () -> listFailovers(session));
@@ -120,7 +122,7 @@ final class StatusCommand extends FleetCommand {
     }
 
     private FailoverStatus failovers(List<ClusterReading> clusters) {
-        if (app.key().isEmpty()) {
+        if (app.find().isEmpty()) {
             return new FailoverStatus(labelled.answers(), clusters);
         }
         return new FailoverStatus(
@@ -148,7 +150,7 @@ final class StatusCommand extends FleetCommand {
     }
 
     private String text(List<ClusterReading> clusters, Instant now, int width) {
-        return json
+        return output.isJson()
                 ? failovers(clusters).addTo(freezes.addTo(OverviewJson.of(clusters, now), now)) + "\n"
                 : StatusText.of(clusters, otherLines(clusters, now), now, resume(clusters, now), width);
     }
@@ -206,7 +208,8 @@ final class StatusCommand extends FleetCommand {
     private final class Screen {
         private final LiveSession session;
         private final LinkedBlockingQueue<Boolean> ticks = new LinkedBlockingQueue<>();
-        private final boolean redraws = Consoles.isInteractive() && !json && System.getenv("NO_COLOR") == null;
+        private final boolean redraws =
+                Consoles.isInteractive() && !output.isJson() && System.getenv("NO_COLOR") == null;
         private String last = "";
 
         Screen(LiveSession session) {
@@ -239,7 +242,7 @@ final class StatusCommand extends FleetCommand {
                     return;
                 }
                 last = snapshot;
-                out().print(text(clusters, now, Consoles.size().columns()) + (json ? "" : "\n"));
+                output.print(text(clusters, now, Consoles.size().columns()) + (output.isJson() ? "" : "\n"));
             }
             out().flush();
         }

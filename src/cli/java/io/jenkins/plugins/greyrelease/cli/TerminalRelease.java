@@ -74,6 +74,9 @@ record TerminalRelease(CommandSpec spec, FleetOptions clusters, CheckOptions che
             LiveHost host = new LiveHost(session, LiveReport.over(session.newEngine(), page), batchCheck, out);
             ReleaseSpec releaseSpec =
                     SimilarApp.await(session, new AppKey(request.namespace(), request.app()), request.spec(host));
+            if (session.isDryRun()) {
+                return new ReleasePreview(session, out, err).dryRun(releaseSpec, request.ifBusy(), saved);
+            }
             if (!question(session, host::log).confirmed(session, releaseSpec)) {
                 err.println("grey: nothing was changed");
                 return ExitCodes.ABORTED;

@@ -1,8 +1,11 @@
 package io.jenkins.plugins.greyrelease.cli;
 
+import io.jenkins.plugins.greyrelease.cli.option.AppOption;
+import io.jenkins.plugins.greyrelease.cli.option.BaseCommand;
 import io.jenkins.plugins.greyrelease.cli.option.Connections;
 import io.jenkins.plugins.greyrelease.cli.option.CtrlC;
 import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
+import io.jenkins.plugins.greyrelease.cli.option.FleetOptions;
 import io.jenkins.plugins.greyrelease.cli.option.TextFiles;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetSpec;
@@ -23,6 +26,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -41,15 +45,24 @@ import picocli.CommandLine.Parameters;
             "",
             "While the cluster is unreachable, the last known rules remain in effect."
         })
-final class TrafficCommand extends FleetCommand {
+final class TrafficCommand extends BaseCommand {
     private static final int THREADS = 2;
     private static final Pattern MAP = Pattern.compile("(?<namespace>[a-z0-9-]{1,63})/(?<name>[a-z0-9.-]{1,253})");
     private static final Pattern ADDRESS = Pattern.compile("((?<host>[^/]+):)?(?<port>\\d{1,5})");
 
+    @Mixin
+    private FleetOptions clusters;
+
     @Parameters(
-            paramLabel = "NAMESPACE/NAME",
+            paramLabel = "[NAMESPACE/]NAME",
             description = "ConfigMap that contains the routing rules. See docs/traffic-proxies.md.")
     private String map;
+
+    @Option(
+            names = {"-n", "--namespace"},
+            paramLabel = "NAMESPACE",
+            description = "Namespace of the ConfigMap.")
+    private String namespace;
 
     @Option(
             names = "--serve",
@@ -63,9 +76,13 @@ final class TrafficCommand extends FleetCommand {
 
     @Override
     public Integer call() throws IOException {
+        if (namespace != null) {
+            map = AppOption.namespaceOf(spec, map, Optional.of(namespace)) + "/" + map.substring(map.indexOf('/') + 1);
+        }
         Matcher matcher = MAP.matcher(map);
         if (!matcher.matches()) {
-            throw usageError("'" + map + "' is not a valid ConfigMap reference. Use the form NAMESPACE/NAME");
+            throw usageError("'" + map
+                    + "' is not a valid ConfigMap reference. Use the form NAMESPACE/NAME, or add -n NAMESPACE");
         }
         if (serve == null && file == null) {
             throw usageError("specify where to publish the rules: --serve PORT, --write FILE, or both");

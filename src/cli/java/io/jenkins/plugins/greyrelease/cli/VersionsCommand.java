@@ -3,9 +3,9 @@ package io.jenkins.plugins.greyrelease.cli;
 import io.jenkins.plugins.greyrelease.cli.live.LiveSession;
 import io.jenkins.plugins.greyrelease.cli.live.ShortImageNames;
 import io.jenkins.plugins.greyrelease.cli.live.SimilarApp;
+import io.jenkins.plugins.greyrelease.cli.option.AppArgument;
 import io.jenkins.plugins.greyrelease.cli.option.Consoles;
 import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
-import io.jenkins.plugins.greyrelease.cli.option.OneApp;
 import io.jenkins.plugins.greyrelease.manifest.WorkloadKind;
 import io.jenkins.plugins.greyrelease.plan.TextTables;
 import io.jenkins.plugins.greyrelease.release.overview.AppKey;
@@ -40,19 +40,19 @@ import picocli.CommandLine.Option;
 final class VersionsCommand extends FleetCommand {
 
     @Mixin
-    private OneApp app;
+    private AppArgument app;
 
     @Option(names = "--drift", description = "Shows only apps whose clusters run different versions.")
     private boolean drift;
 
-    @Option(names = "--json", description = "Prints JSON instead of a table.")
-    private boolean json;
-
     @Override
     public Integer call() throws IOException {
         try (LiveSession session = LiveSession.open(clusters, err())) {
-            FleetVersions fleet = LiveSession.await(FleetVersions.of(session.fleet()));
-            Optional<AppKey> only = app.key();
+            Optional<AppKey> only = app.find();
+            FleetVersions fleet = LiveSession.await(FleetVersions.of(session.fleet(app.listedNamespace())));
+            if (only.isEmpty() && fleet.apps().isEmpty() && fleet.errors().isEmpty()) {
+                SimilarApp.requireKnown(session, app);
+            }
             Set<AppKey> known = fleet.apps().stream().map(AppVersions::key).collect(Collectors.toSet());
             if (only.isPresent() && fleet.apps().stream().noneMatch(this::isSelected)) {
                 err().println("grey: "
@@ -68,8 +68,8 @@ final class VersionsCommand extends FleetCommand {
                     .filter(this::isSelected)
                     .filter(each -> !drift || each.drifts())
                     .toList();
-            if (json) {
-                out().println(HistoryJson.of(apps, fleet));
+            if (output.isJson()) {
+                output.print(HistoryJson.of(apps, fleet) + "\n");
             } else {
                 List<List<String>> rows = apps.stream()
                         .flatMap(each -> rows(each, fleet).stream())
@@ -89,7 +89,7 @@ final class VersionsCommand extends FleetCommand {
     }
 
     private boolean isSelected(AppVersions versions) {
-        return app.key().map(versions.key()::equals).orElse(true)
+        return app.find().map(versions.key()::equals).orElse(true)
                 && app.kind().map(versions.kind()::equals).orElse(true);
     }
 

@@ -219,6 +219,11 @@ public interface StepEnvironment {
                 new IllegalStateException("cannot read " + path + ": no workspace is available"));
     }
 
+    /** Whether the step only shows what it would do. The clients of the clusters then change nothing. */
+    default boolean isDryRun() {
+        return false;
+    }
+
     /** Whether the step was called with a block. Relevant for steps whose block is optional. */
     default boolean hasBlock() {
         return false;

@@ -30,6 +30,19 @@ class CompletionCommandTest {
     }
 
     @Test
+    void shortOptionsFormatsAndNestedCommandsAreOffered() {
+        assertThat(output("completion", "fish"))
+                .contains(
+                        "__grey_command undo' -s n -l namespace -r",
+                        "__grey_command status' -s o -l output -x -a 'text json'",
+                        "__grey_command freeze set' -l dry-run ");
+        assertThat(output("completion", "bash")
+                        .split("function _picocli_grey_undo")[1]
+                        .split("\nfunction ")[0])
+                .contains("'-n'", "'--dry-run'", "(\"text\" \"json\") # --output values");
+    }
+
+    @Test
     void planIncludesTheOptionsOfTheLivePlan() {
         assertThat(output("completion", "fish"))
                 .contains("__grey_command plan' -l against ", "__grey_command plan' -l image ")

@@ -146,6 +146,8 @@ class ExitCodesTest {
                 command("rollback FLEET_OPTIONS --app {namespace}/{app} --release x7f2a")
                         .expect(GOOD_INPUT, ExitCodes.BAD_INPUT, "x7f2a"),
                 control("abort"),
+                command("undo FLEET_OPTIONS {namespace}/{app}")
+                        .expect(GOOD_INPUT, ExitCodes.BAD_INPUT, "has a record of a release"),
                 command("simulate FLEET --manifests <app.yaml>")
                         .offline()
                         .skip(GOOD_INPUT, "serves in real time until Ctrl-C; see SimulateCommandTest"),

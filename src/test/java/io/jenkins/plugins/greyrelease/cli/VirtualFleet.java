@@ -82,6 +82,7 @@ final class VirtualFleet {
     private final Scheduler scheduler = new QueuedScheduler();
     private final List<String> writes = new ArrayList<>();
     private final Set<String> namespaces = new HashSet<>(Set.of("default"));
+    private final StringWriter stdout = new StringWriter();
     private final SimulatedFleet clusters;
     private final ExternalServices services;
     private final SimulatedRegistries registries;
@@ -121,6 +122,11 @@ final class VirtualFleet {
         time.advance(Duration.ofMinutes(2));
     }
 
+    /** The standard output of the last command, without the line breaks of {@code println}. */
+    String stdout() {
+        return stdout.toString();
+    }
+
     /** The requests that could have changed a cluster, as {@code method kind}. */
     List<String> writes() {
         return List.copyOf(writes);
@@ -130,7 +136,15 @@ final class VirtualFleet {
     Result grey(Duration limit, String... args) throws InterruptedException, ExecutionException {
         StringWriter output = new StringWriter();
         PrintWriter writer = new PrintWriter(output);
-        FutureTask<Integer> code = new FutureTask<>(() -> Grey.run(this::connect, writer, writer, args));
+        stdout.getBuffer().setLength(0);
+        PrintWriter out = new PrintWriter(output) {
+            @Override
+            public void write(String text, int from, int length) {
+                stdout.write(text, from, length);
+                super.write(text, from, length);
+            }
+        };
+        FutureTask<Integer> code = new FutureTask<>(() -> Grey.run(this::connect, out, writer, args));
         Thread command = new Thread(code, "grey-under-test");
         command.setDaemon(true);
         Duration end = time.elapsed().plus(limit);
@@ -223,7 +237,9 @@ final class VirtualFleet {
         }
         if (WRITES.contains(method.getName())
                 && Stream.of(args)
-                        .noneMatch(arg -> WriteOptions.DRY_RUN.equals(arg) || arg == Kind.SELF_SUBJECT_ACCESS_REVIEW)) {
+                        .noneMatch(arg -> WriteOptions.DRY_RUN.equals(arg)
+                                || arg == Kind.SELF_SUBJECT_ACCESS_REVIEW
+                                || arg == Kind.SELF_SUBJECT_RULES_REVIEW)) {
             writes.add(method.getName() + " " + (args[0] instanceof Kind<?> kind ? kind.kind() : "Pod"));
         }
         try {

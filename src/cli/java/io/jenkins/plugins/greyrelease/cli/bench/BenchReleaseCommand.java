@@ -37,7 +37,8 @@ final class BenchReleaseCommand extends BaseCommand {
     private FleetOptions clusters;
 
     @Option(
-            names = "--namespace",
+            names = {"-n", "--namespace"},
+            paramLabel = "NAMESPACE",
             defaultValue = "default",
             description = "Namespace in which to create the test Deployments (default: ${DEFAULT-VALUE}).")
     private String namespace;
@@ -52,18 +53,21 @@ final class BenchReleaseCommand extends BaseCommand {
 
     @Option(
             names = "--pods",
+            paramLabel = "N",
             defaultValue = "10",
             description = "Number of pods in the test app (default: ${DEFAULT-VALUE}).")
     private int pods;
 
     @Option(
             names = "--batches",
+            paramLabel = "SIZES",
             defaultValue = "1,4,rest",
             description = "Comma-separated batch sizes (default: ${DEFAULT-VALUE}).")
     private String batches;
 
     @Option(
             names = "--apps",
+            paramLabel = "N",
             defaultValue = "50",
             description = "Number of four-pod apps to release concurrently. Use 0 to"
                     + " skip this measurement (default: ${DEFAULT-VALUE}).")
@@ -71,6 +75,7 @@ final class BenchReleaseCommand extends BaseCommand {
 
     @Option(
             names = "--times",
+            paramLabel = "N",
             defaultValue = "1",
             description =
                     "Number of times to measure each update method (default: ${DEFAULT-VALUE}). The methods take turns, and the table shows the median, minimum and maximum.")

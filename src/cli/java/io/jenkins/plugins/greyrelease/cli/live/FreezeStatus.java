@@ -7,6 +7,7 @@ import io.jenkins.plugins.greyrelease.release.freeze.FreezeCalendar;
 import io.jenkins.plugins.greyrelease.release.freeze.FreezeMessages;
 import io.jenkins.plugins.greyrelease.release.freeze.FreezeStore;
 import io.jenkins.plugins.greyrelease.release.overview.FleetResponses;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -49,6 +50,25 @@ public record FreezeStatus(FleetResponses<FreezeCalendar> responses) {
             responses.answers().get(cluster).overridesAt(now).forEach(each -> overrides.add(each.json()));
         });
         return status;
+    }
+
+    /** Returns everything that is stored and the frozen clusters, for {@code grey freeze list -o json}. */
+    public Map<String, Object> json(Instant now) {
+        List<ObjectNode> freezes = new ArrayList<>();
+        List<ObjectNode> overrides = new ArrayList<>();
+        responses.answers().forEach((cluster, calendar) -> {
+            calendar.freezes()
+                    .forEach(each ->
+                            freezes.add(each.json().put("name", each.name()).put("cluster", cluster)));
+            calendar.overrides().forEach(each -> overrides.add(each.json().put("cluster", cluster)));
+        });
+        return new TreeMap<>(Map.of(
+                "freezes",
+                freezes,
+                "overrides",
+                overrides,
+                "frozen",
+                addTo(Json.createObjectNode(), now).path("frozen")));
     }
 
     /** Returns everything that is stored, followed by the current state. */

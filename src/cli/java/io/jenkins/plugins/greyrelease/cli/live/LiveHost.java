@@ -27,6 +27,7 @@ import io.jenkins.plugins.greyrelease.step.RegistryFailureLog;
 import io.jenkins.plugins.greyrelease.step.RunNotifier;
 import io.jenkins.plugins.greyrelease.step.RunRef;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
+import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.FileSystemException;
@@ -78,6 +79,10 @@ public class LiveHost implements StepEnvironment {
         return session.withOptions(message);
     }
 
+    void setResult(StepOutcome outcome) {
+        session.setResult(outcome.result());
+    }
+
     /** Whether the log includes every write request to the clusters. */
     boolean verbose() {
         return check.verbose();
@@ -110,6 +115,11 @@ public class LiveHost implements StepEnvironment {
     @Override
     public boolean isOutcomePrivate() {
         return true;
+    }
+
+    @Override
+    public boolean isDryRun() {
+        return session.isDryRun();
     }
 
     @Override

@@ -1,10 +1,13 @@
 package io.jenkins.plugins.greyrelease.cli.live;
 
+import io.jenkins.plugins.greyrelease.cli.option.CommonOptions;
 import io.jenkins.plugins.greyrelease.cli.option.Connections;
 import io.jenkins.plugins.greyrelease.cli.option.CtrlC;
+import io.jenkins.plugins.greyrelease.cli.option.DryRunOption;
 import io.jenkins.plugins.greyrelease.cli.option.ExtensionJars;
 import io.jenkins.plugins.greyrelease.cli.option.FleetOptions;
 import io.jenkins.plugins.greyrelease.cli.option.OptionProblems;
+import io.jenkins.plugins.greyrelease.cli.option.OutputOption;
 import io.jenkins.plugins.greyrelease.cli.option.ToolKubeconfigs;
 import io.jenkins.plugins.greyrelease.deploy.LocalPrograms;
 import io.jenkins.plugins.greyrelease.deploy.ProgramDeployer;
@@ -13,19 +16,23 @@ import io.jenkins.plugins.greyrelease.gitlab.Commits;
 import io.jenkins.plugins.greyrelease.image.Registries;
 import io.jenkins.plugins.greyrelease.jira.Tickets;
 import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
+import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetSpec;
 import io.jenkins.plugins.greyrelease.notify.Destination;
 import io.jenkins.plugins.greyrelease.notify.LinkStore;
 import io.jenkins.plugins.greyrelease.notify.NotificationSender;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
+import io.jenkins.plugins.greyrelease.release.Releases.IfBusy;
 import io.jenkins.plugins.greyrelease.release.fleet.ReleaseEngine;
 import io.jenkins.plugins.greyrelease.release.fleet.ReleaseForecast;
+import io.jenkins.plugins.greyrelease.release.preflight.ProcessContext;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
 import io.jenkins.plugins.greyrelease.runtime.Ids;
 import io.jenkins.plugins.greyrelease.runtime.ProcessLock;
 import io.jenkins.plugins.greyrelease.runtime.ProcessProof;
 import io.jenkins.plugins.greyrelease.runtime.RandomIds;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
+import io.jenkins.plugins.greyrelease.step.ClusterChoice;
 import io.jenkins.plugins.greyrelease.step.ExternalServices;
 import io.jenkins.plugins.greyrelease.step.RunNotifier;
 import io.jenkins.plugins.greyrelease.step.RunRef;
@@ -113,6 +120,29 @@ public final class LiveSession implements AutoCloseable {
 
     public Fleet fleet() {
         return connections.fleet();
+    }
+
+    /**
+     * Returns a view of the fleet in which listings read only this namespace.
+     *
+     * @param namespace empty for the whole fleet
+     * @throws RefusedException if no cluster allows the namespace
+     */
+    public Fleet fleet(Optional<String> namespace) {
+        return namespace
+                .map(name -> new Fleet(ClusterChoice.open(fleet(), List.of(), name).stream()
+                        .map(each -> new FleetMember(each.spec().limitedTo(name), each.cluster()))
+                        .toList()))
+                .orElseGet(this::fleet);
+    }
+
+    public boolean isDryRun() {
+        return DryRunOption.isSetIn(command);
+    }
+
+    /** Sets the object that the command prints for {@code -o json}. */
+    public void setResult(Map<String, ?> result) {
+        CommonOptions.find(command, OutputOption.class).ifPresent(output -> output.setResult(result));
     }
 
     /**
@@ -226,10 +256,17 @@ public final class LiveSession implements AutoCloseable {
 
     /** Predicts what the release would do if it started now. */
     public CompletableFuture<ReleaseForecast> forecast(ReleaseSpec releaseSpec) {
-        return ReleaseForecast.of(
-                ReleaseForecast.context(fleet(), registries(), scheduler(), ids, ExtensionJars.installed())
-                        .with(new ProgramDeployer(programs(Path.of(""), Map.of(), err::println))),
-                releaseSpec);
+        return ReleaseForecast.of(forecastContext(), releaseSpec);
+    }
+
+    /** Like {@link #forecast}, and also applies the freezes and {@code --supersede}. */
+    public CompletableFuture<ReleaseForecast> dryRun(ReleaseSpec releaseSpec, IfBusy ifBusy) {
+        return ReleaseForecast.ofDryRun(forecastContext(), releaseSpec, ifBusy == IfBusy.SUPERSEDE);
+    }
+
+    private ProcessContext forecastContext() {
+        return ReleaseForecast.context(fleet(), registries(), scheduler(), ids, ExtensionJars.installed())
+                .with(new ProgramDeployer(programs(Path.of(""), Map.of(), err::println)));
     }
 
     private static String host() {

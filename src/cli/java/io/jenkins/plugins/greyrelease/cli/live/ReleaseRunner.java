@@ -138,6 +138,7 @@ public final class ReleaseRunner {
     }
 
     private int reportOutcome(StepOutcome outcome, String requested, boolean isRollback) {
+        host.setResult(outcome);
         synchronized (out) {
             if (outcome.result().get("clusters") instanceof List<?> clusters) {
                 lines(clusters, String.valueOf(outcome.result().get("image")), isRollback)

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.cli.live;
 
+import io.jenkins.plugins.greyrelease.cli.option.AppOption;
 import io.jenkins.plugins.greyrelease.manifest.WorkloadKind;
 import io.jenkins.plugins.greyrelease.release.overview.AppKey;
 import io.jenkins.plugins.greyrelease.release.overview.FleetWatch;
@@ -42,13 +43,8 @@ public final class SimilarApp {
         }
     }
 
-    /**
-     * Verifies that the app exists in at least one cluster, so that a misspelled name causes an error instead of an
-     * empty listing.
-     *
-     * @throws RefusedException only if every cluster reports that no workload has the name
-     */
-    public static void requireKnown(LiveSession session, AppKey wanted) throws InterruptedException {
+    /** Fails only if every cluster reports that no workload has the name. */
+    private static void requireKnown(LiveSession session, AppKey wanted) throws InterruptedException {
         AppName app = new AppName(WorkloadKind.DEPLOYMENT, wanted.app());
         await(
                 session,
@@ -57,6 +53,26 @@ public final class SimilarApp {
                         .exceptionallyCompose(failure -> Causes.of(failure) instanceof OtherKindException
                                 ? CompletableFuture.completedFuture(List.of())
                                 : CompletableFuture.failedFuture(failure)));
+    }
+
+    /**
+     * Verifies that the app or the namespace of a listing exists. Call if all clusters have responded and the listing
+     * is empty.
+     *
+     * @throws RefusedException if no cluster has the app, or any app in the namespace
+     */
+    public static void requireKnown(LiveSession session, AppOption selection) throws InterruptedException {
+        if (selection.given()) {
+            requireKnown(session, selection.key());
+        }
+        Optional<String> namespace = selection.listedNamespace();
+        if (namespace.isPresent()) {
+            try (FleetWatch fleet = new FleetWatch(session.fleet(namespace), Optional.empty(), session.scheduler())) {
+                if (LiveSession.await(fleet.names()).isEmpty()) {
+                    throw UnknownAppException.inNamespace(namespace.get());
+                }
+            }
+        }
     }
 
     /**

@@ -61,7 +61,7 @@ public final class CheckOptions {
         if (check != null) {
             requireCommandExists(spec, "--check", check);
         }
-        if (ask && !yes && !interactive) {
+        if (ask && !yes && !interactive && !DryRunOption.isSetIn(spec)) {
             throw new ParameterException(
                     spec.commandLine(),
                     "--ask: no terminal is available for the prompt. Run the command in a terminal, or add --yes");

@@ -37,6 +37,11 @@ public record Connections(
         Connections open(FleetOptions options, FleetSpec fleet, int threads, Consumer<Throwable> onError);
     }
 
+    /** Returns these connections with clients that cannot change a cluster. */
+    Connections forDryRun() {
+        return new Connections(scheduler, DryRunCluster.around(fleet), services, registries, disconnect);
+    }
+
     @Override
     public void close() {
         disconnect.run();

@@ -10,6 +10,7 @@ import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -36,9 +37,9 @@ public final class FileOptions {
 
     @Parameters(
             arity = "0..1",
-            paramLabel = "JENKINSFILE",
+            paramLabel = "APP|JENKINSFILE",
             description =
-                    "Jenkinsfile to run. Its release steps modify real clusters, and its 'sh' steps run on this machine.")
+                    "App to release, as [NAMESPACE/]NAME, or an existing Jenkinsfile to run. The Jenkinsfile's release steps modify real clusters, and its 'sh' steps run on this machine.")
     private Path jenkinsfile;
 
     @Option(
@@ -77,11 +78,30 @@ public final class FileOptions {
         return jenkinsfile != null;
     }
 
+    /** Returns the argument if it names an app instead of a file. It then no longer counts as a Jenkinsfile. */
+    public Optional<String> takeApp() {
+        if (!given() || Files.isRegularFile(jenkinsfile)) {
+            return Optional.empty();
+        }
+        String text = spec.positionalParameters().get(0).originalStringValues().get(0);
+        if (!AppOption.isApp(text)) {
+            return Optional.empty();
+        }
+        jenkinsfile = null;
+        return Optional.of(text);
+    }
+
     /**
      * Rejects options that do not apply to this kind of run. Options for a Jenkinsfile are rejected if no Jenkinsfile
      * is given. Options for a single release are rejected if a Jenkinsfile is given.
      */
     public void verify() {
+        if (given() && !Files.exists(jenkinsfile) && AppOption.isApp(name())) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    name()
+                            + ": no such file or directory. To release an app with this name, add its new version, such as --image IMAGE, and --batches");
+        }
         List<String> wrong = spec.commandLine().getParseResult().matchedOptions().stream()
                 .map(option -> option.longestName())
                 .filter(option -> given() ? !isAllowedWithFile(option) : JENKINSFILE_OPTIONS.contains(option))

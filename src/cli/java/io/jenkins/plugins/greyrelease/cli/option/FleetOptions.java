@@ -108,7 +108,8 @@ public final class FleetOptions {
      * @param onError receives exceptions thrown by the scheduler's tasks
      */
     public Connections connect(FleetSpec checked, int threads, Consumer<Throwable> onError) {
-        return connections.open(this, checked, threads, onError);
+        Connections opened = connections.open(this, checked, threads, onError);
+        return spec != null && DryRunOption.isSetIn(spec) ? opened.forDryRun() : opened;
     }
 
     /** Whether a release needs confirmation, according to the most recently read fleet configuration. */

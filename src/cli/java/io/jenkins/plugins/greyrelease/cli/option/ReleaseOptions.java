@@ -23,10 +23,10 @@ import picocli.CommandLine.Spec;
  */
 public final class ReleaseOptions {
     /**
-     * The step parameters that get no generated option, because {@link AppOption}, {@link FleetOptions} or
-     * {@code grey run} already has an option for them.
+     * The step parameters that get no generated option, because {@link AppOption}, {@link FleetOptions},
+     * {@link CheckOptions} or {@code grey run} already has an option for them.
      */
-    private static final Set<String> PROVIDED_ELSEWHERE = Set.of("app", "namespace", "clusters", "plan");
+    private static final Set<String> PROVIDED_ELSEWHERE = Set.of("app", "namespace", "clusters", "plan", "noCheck");
 
     private static final String NEWEST = "";
 
@@ -83,6 +83,7 @@ public final class ReleaseOptions {
     /** Whether any release option was specified. */
     public boolean given() {
         return app.given()
+                || app.givenNamespace().isPresent()
                 || earlier != null
                 || blueGreen
                 || options.keySet().stream().anyMatch(name -> given(name) != null);

@@ -96,6 +96,11 @@ public final class ResumeHint {
         return String.join(" ", commandLine(spec, "run", app, CLUSTER_OPTIONS)) + " --earlier";
     }
 
+    /** Returns the command line that undoes the app's last release in the same clusters. */
+    public static String undo(CommandSpec spec, String app) {
+        return String.join(" ", commandLine(spec, "undo", app, CLUSTER_OPTIONS));
+    }
+
     private static List<String> commandLine(CommandSpec spec, String command, String app, List<String> kept) {
         List<String> arguments = new ArrayList<>(List.of("grey", command, "--app", app));
         arguments.addAll(given(spec, kept));

@@ -58,6 +58,11 @@ public record ClusterSpec(
         return new ClusterSpec(name, idc, labels, namespaces, access, changed, manifestKinds);
     }
 
+    /** Returns this cluster with only one namespace. */
+    public ClusterSpec limitedTo(String namespace) {
+        return new ClusterSpec(name, idc, labels, List.of(namespace), access, simulate, manifestKinds);
+    }
+
     /** Whether releases are allowed to make changes in the given namespace. */
     public boolean allows(String namespace) {
         return namespaces.isEmpty() || namespaces.contains(namespace);

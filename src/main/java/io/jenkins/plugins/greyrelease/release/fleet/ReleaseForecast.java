@@ -6,6 +6,7 @@ import io.jenkins.plugins.greyrelease.image.Registries;
 import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
 import io.jenkins.plugins.greyrelease.kube.informer.Informers;
 import io.jenkins.plugins.greyrelease.plan.Plan;
+import io.jenkins.plugins.greyrelease.release.IfBusyChoice;
 import io.jenkins.plugins.greyrelease.release.PodImages;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.RunningVersion;
@@ -90,19 +91,38 @@ public record ReleaseForecast(
      * Queries clusters and registries. Never fails with a {@link io.jenkins.plugins.greyrelease.kube.KubeException}.
      */
     public static CompletableFuture<ReleaseForecast> of(ProcessContext process, ReleaseSpec spec) {
-        Ids ids = process.ids();
-        return new ReleaseStart(process, spec, ids.next(5), false).open().thenCompose(result -> {
-            if (!(result instanceof ReleaseStart.Result.Missed missed)) {
-                return withConfig(result);
-            }
-            String remark = String.join(", ", missed.clusters()) + ": excluded from release " + missed.release()
-                    + ". That release has ended, but it left unfinished changes in the excluded clusters."
-                    + " Those changes will be rolled back before the new release starts";
-            return new ReleaseStart(process, spec.without(missed.clusters()), ids.next(5), false)
-                    .open()
-                    .thenCompose(ReleaseForecast::withConfig)
-                    .thenApply(others -> others.with(List.of(remark)));
-        });
+        return open(process, spec).thenCompose(result -> of(process, spec, result));
+    }
+
+    /**
+     * Like {@link #of(ProcessContext, ReleaseSpec)}, and also applies the freezes. If the release would first supersede
+     * another release, the forecast has neither a plan nor problems.
+     */
+    public static CompletableFuture<ReleaseForecast> ofDryRun(
+            ProcessContext process, ReleaseSpec spec, boolean supersedes) {
+        return open(process, spec)
+                .thenCompose(result -> new FreezeCheck(process, spec)
+                        .after(result, supersedes ? IfBusyChoice.SUPERSEDE : IfBusyChoice.REFUSE))
+                .thenCompose(result -> supersedes && result instanceof ReleaseStart.Result.Busy
+                        ? CompletableFuture.completedFuture(refused(List.of(), true, false))
+                        : of(process, spec, result));
+    }
+
+    private static CompletableFuture<ReleaseStart.Result> open(ProcessContext process, ReleaseSpec spec) {
+        return new ReleaseStart(process, spec, process.ids().next(5), false).open();
+    }
+
+    private static CompletableFuture<ReleaseForecast> of(
+            ProcessContext process, ReleaseSpec spec, ReleaseStart.Result result) {
+        if (!(result instanceof ReleaseStart.Result.Missed missed)) {
+            return withConfig(result);
+        }
+        String remark = String.join(", ", missed.clusters()) + ": excluded from release " + missed.release()
+                + ". That release has ended, but it left unfinished changes in the excluded clusters."
+                + " Those changes will be rolled back before the new release starts";
+        return open(process, spec.without(missed.clusters()))
+                .thenCompose(ReleaseForecast::withConfig)
+                .thenApply(others -> others.with(List.of(remark)));
     }
 
     /** Builds the forecast, including the changed lines of the configuration. */

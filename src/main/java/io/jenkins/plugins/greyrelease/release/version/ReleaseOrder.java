@@ -19,12 +19,12 @@ import java.util.TreeSet;
  * <p>Timestamps are not used, because releases run on different machines, whose clocks can differ. Two releases can be
  * ordered only if they share a cluster, or if a chain of other releases links them through shared clusters.
  */
-final class ReleaseOrder {
+public final class ReleaseOrder {
     private final Map<String, Set<String>> next = new TreeMap<>();
     private final Map<String, Set<String>> later = new HashMap<>();
 
     /** @param records the lines of each cluster's record, oldest first */
-    ReleaseOrder(Collection<List<RecordedEvent>> records) {
+    public ReleaseOrder(Collection<List<RecordedEvent>> records) {
         for (List<RecordedEvent> record : records) {
             List<String> releases = record.stream()
                     .map(RecordedEvent::release)
@@ -51,7 +51,7 @@ final class ReleaseOrder {
     }
 
     /** The releases that have no known successor. */
-    List<String> newest() {
+    public List<String> newest() {
         return next.keySet().stream().filter(id -> after(id).isEmpty()).toList();
     }
 

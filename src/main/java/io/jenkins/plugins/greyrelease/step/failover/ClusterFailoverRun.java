@@ -74,7 +74,7 @@ public final class ClusterFailoverRun implements RunningTask, FailoverHooks {
         return failover.start().thenApply(result -> {
             host.leftBehind(result.plan().leftBehind());
             return new StepOutcome(
-                    status(result.outcome()), result.reason(), map(result), result.outcome() == Outcome.OPEN);
+                    status(result.outcome()), result.reason(), map(result, back), result.outcome() == Outcome.OPEN);
         });
     }
 
@@ -200,12 +200,15 @@ public final class ClusterFailoverRun implements RunningTask, FailoverHooks {
         };
     }
 
-    private Map<String, Object> map(FailoverResult result) {
+    /** Returns the value of the step, which is also the JSON of {@code grey failover}. */
+    public static Map<String, Object> map(FailoverResult result, boolean back) {
         Map<String, Object> map = new LinkedHashMap<>();
         map.put("outcome", result.outcome().name().toLowerCase(Locale.ROOT));
         map.put("moved", result.moved());
         map.put("open", result.open());
-        map.put("planned", result.plan().moves().stream().map(this::map).toList());
+        map.put(
+                "planned",
+                result.plan().moves().stream().map(move -> map(move, back)).toList());
         map.put(
                 "refused",
                 result.plan().refused().stream()
@@ -220,7 +223,7 @@ public final class ClusterFailoverRun implements RunningTask, FailoverHooks {
      * Converts a move to a map, which becomes part of the step's return value. The keys {@code from} and {@code to}
      * always match the step's parameters of the same names, even when apps move back in the opposite direction.
      */
-    private Map<String, Object> map(FailoverPlan.Move move) {
+    private static Map<String, Object> map(FailoverPlan.Move move, boolean back) {
         Map<String, Object> map = new LinkedHashMap<>();
         map.put("app", move.app().describe());
         map.put("from", back ? move.receiver() : move.giver());

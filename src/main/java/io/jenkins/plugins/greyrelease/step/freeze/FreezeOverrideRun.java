@@ -11,7 +11,10 @@ import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import io.jenkins.plugins.greyrelease.step.StepOutcome.Status;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -63,18 +66,35 @@ final class FreezeOverrideRun extends AbstractTask {
                 .filter(each -> each.failure().isEmpty())
                 .forEach(each -> host.log("[" + each.cluster() + "] "
                         + (each.isStored()
-                                ? "freezes are " + override.describe()
+                                ? (host.isDryRun() ? "freezes would be " : "freezes are ") + override.describe()
                                 : "no freeze is set, so there is nothing to override")));
         List<KubeException> failures =
                 results.stream().flatMap(each -> each.failure().stream()).toList();
         if (failures.isEmpty()) {
-            return finish(Status.SUCCESS, "");
+            return end(Status.SUCCESS, "", results, override);
         }
         Status otherwise = results.stream().anyMatch(Result::isStored) ? Status.FAILURE : Status.REFUSED;
-        return finish(
+        return end(
                 Status.of(failures, otherwise),
                 failures.stream()
                         .map(KubeException::getMessage)
-                        .collect(Collectors.joining("\n", "cannot override the freezes: ", "")));
+                        .collect(Collectors.joining("\n", "cannot override the freezes: ", "")),
+                results,
+                override);
+    }
+
+    private CompletableFuture<StepOutcome> end(
+            Status end, String reason, List<Result> results, FreezeOverride override) {
+        Map<String, Object> result = new LinkedHashMap<>();
+        result.put("app", override.app());
+        result.put("until", override.until().toString());
+        result.put(
+                "changed",
+                new ArrayList<>(results.stream()
+                        .filter(Result::isStored)
+                        .map(Result::cluster)
+                        .toList()));
+        outcome.complete(new StepOutcome(end, reason, result));
+        return outcome;
     }
 }

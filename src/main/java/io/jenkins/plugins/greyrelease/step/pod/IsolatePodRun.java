@@ -139,10 +139,12 @@ final class IsolatePodRun extends AbstractTask {
                 : isolate(choice).thenApply(end -> end.status() == Status.SUCCESS ? partial(end, choice) : end);
     }
 
-    private static StepOutcome partial(StepOutcome end, PodChoice choice) {
+    private StepOutcome partial(StepOutcome end, PodChoice choice) {
         return StepOutcome.partial(
                 "pod " + choice.name()
-                        + " was isolated, but a pod in an unreachable cluster might have restarted more often. If you run the step again, it will isolate an additional pod",
+                        + (host.isDryRun()
+                                ? " would be isolated, but a pod in an unreachable cluster might have restarted more often"
+                                : " was isolated, but a pod in an unreachable cluster might have restarted more often. If you run the step again, it will isolate an additional pod"),
                 end.returned());
     }
 
@@ -177,6 +179,10 @@ final class IsolatePodRun extends AbstractTask {
         PodContext podContext = choice.podContext();
         LabelRemoval labels = removal(podContext, isolated);
         logIsolation(isolated, labels);
+        if (host.isDryRun()) {
+            return CompletableFuture.completedFuture(
+                    new StepOutcome(Status.SUCCESS, "", result(isolated, "", ended(labels))));
+        }
         return record(podContext.cluster(), isolated)
                 .thenCompose(recorded -> awaitReplacement(podContext, choice.pod(), MAX_POLLS))
                 .thenApply(next -> new StepOutcome(Status.SUCCESS, "", result(isolated, next, ended(labels))));
@@ -192,8 +198,9 @@ final class IsolatePodRun extends AbstractTask {
         String cluster = "[" + isolated.cluster() + "] ";
         int restarts = PodState.restarts(isolated.pod());
         host.log(cluster + "pod " + isolated.name() + " (" + CountText.of(restarts, "restart") + ", node: "
-                + Objects.toString(isolated.pod().getSpec().getNodeName(), "none") + ") is isolated" + until(isolated)
-                + ". Removed labels: "
+                + Objects.toString(isolated.pod().getSpec().getNodeName(), "none")
+                + (host.isDryRun() ? ") would be isolated" : ") is isolated") + until(isolated)
+                + (host.isDryRun() ? ". Labels to remove: " : ". Removed labels: ")
                 + String.join(", ", new TreeSet<>(isolated.removedLabels().keySet())));
         labels.ended()
                 .forEach(policy -> host.log(cluster + policy.named()

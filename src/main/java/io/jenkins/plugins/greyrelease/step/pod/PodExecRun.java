@@ -87,8 +87,9 @@ final class PodExecRun extends AbstractTask {
                     Map.of()));
         }
         Futures.all(members.stream().map(this::targets).toList())
-                .thenCompose(found -> isOver() ? CompletableFuture.completedFuture(null) : runInAll())
-                .thenRun(() -> end(this::completed))
+                .thenCompose(
+                        found -> isOver() || host.isDryRun() ? CompletableFuture.completedFuture(null) : runInAll())
+                .thenRun(() -> end(host.isDryRun() ? this::previewed : this::completed))
                 .exceptionally(failure -> {
                     outcome.completeExceptionally(failure);
                     return null;
@@ -271,6 +272,25 @@ final class PodExecRun extends AbstractTask {
 
     private int failed() {
         return (int) results.stream().filter(PodExecResult::failed).count();
+    }
+
+    /** Lists the pods in which the command would run. */
+    private StepOutcome previewed(Map<String, Object> result) {
+        List<Target> targets =
+                waiting.stream().sorted(Comparator.comparing(Target::name)).toList();
+        targets.forEach(each ->
+                host.log("would run the command in " + each.name() + ", container " + args.container(each.pod())));
+        result.put("pods", targets.size());
+        result.put("targets", targets.stream().map(Target::name).toList());
+        List<String> problems =
+                missing.values().stream().map(KubeException::getMessage).toList();
+        if (targets.isEmpty()) {
+            return withoutPods(problems, result);
+        }
+        return new StepOutcome(
+                problems.isEmpty() ? Status.SUCCESS : Status.of(missing.values(), Status.FAILURE),
+                String.join("\n", problems),
+                result);
     }
 
     private StepOutcome completed(Map<String, Object> result) {

@@ -118,6 +118,10 @@ final class PodIsolation {
             groups.stream().filter(group -> group.spare() < 0).findFirst().ifPresent(group -> {
                 throw rejected("is ready and cannot be isolated safely: " + group.problem() + ", or set 'force'");
             });
+            if (host.isDryRun()) {
+                // A dry run cannot store a claim, and competes with no other isolation.
+                return write(pod, isolated);
+            }
             if (!IsolationClaim.isOn(pod)) {
                 claimed = true;
                 return write(pod, IsolationClaim.with(pod, host.by()));

@@ -104,7 +104,8 @@ record GroupUndo(StepEnvironment host, RollbackArgs args, List<RunReleases.Start
                                 StepOutcome.Status.SUCCESS,
                                 "nothing to roll back: " + group.describe() + " has already been rolled back");
                     }
-                    host.log("rolling back " + group.describe() + ": " + layout.describe());
+                    host.log((host.isDryRun() ? "would roll back " : "rolling back ") + group.describe() + ": "
+                            + layout.describe());
                     List<String> changed = clusters.stream()
                             .filter(name -> specs.stream()
                                     .anyMatch(each -> each.clusters().contains(name)))

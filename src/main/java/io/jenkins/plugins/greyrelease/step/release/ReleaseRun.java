@@ -202,6 +202,10 @@ public final class ReleaseRun implements ReleaseHooks {
         return notes;
     }
 
+    public IfBusy ifBusy() {
+        return ifBusy;
+    }
+
     public ReleaseSpec spec() {
         return spec;
     }

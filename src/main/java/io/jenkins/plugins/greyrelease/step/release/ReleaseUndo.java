@@ -178,8 +178,9 @@ final class ReleaseUndo {
         }
         plan.skipped().forEach(line -> host.log("not rolled back: " + line));
         plan.clusters()
-                .forEach(each -> host.log("[" + each.cluster() + "] rolling back release " + each.release() + " to "
-                        + String.join(", ", PodImages.of(each.before().template()))));
+                .forEach(each -> host.log("[" + each.cluster()
+                        + (host.isDryRun() ? "] would roll back release " : "] rolling back release ") + each.release()
+                        + " to " + String.join(", ", PodImages.of(each.before().template()))));
         Decision decision = decision(requested, plan, unread);
         // Supersede the release in progress only if this step is meant to undo that release. This step must not roll
         // back any other release.

@@ -215,7 +215,7 @@ class LiveCommandsTest {
         assertThat(grey("rollback --app shop/mail")).isEqualTo(ExitCodes.BAD_INPUT);
         assertThat(shell.err())
                 .contains("no release of shop/mail is in progress in gd9-a, gd9-b")
-                .contains("--earlier");
+                .contains("grey undo --app shop/mail");
     }
 
     @Test
