@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.jenkins.plugins.greyrelease.cli.Shell;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine.Model.CommandSpec;
@@ -40,8 +41,8 @@ class OptionProblemsTest {
     void severalProblemsAreListedOnePerLine() {
         assertThat(errorOutput("failover", "--from", "gd9-a")).isEqualToNormalizingNewlines("""
                         grey: 2 problems
-                          --to is required. Specify a list of strings
-                          --namespaces is required. Specify a list of strings
+                          --to is required. Specify a comma-separated list
+                          --namespaces is required. Specify a comma-separated list
                         """);
     }
 
@@ -58,5 +59,21 @@ class OptionProblemsTest {
                         command))
                 .isEqualTo("container 'app' is unknown. Set --container, lower --max-surge or set --capacity to"
                         + " 'replace'. Specify the version with --earlier, and remove 'mirror'");
+    }
+
+    @Test
+    void adviceForAJenkinsfileIsRewrittenForTheShell() {
+        CommandSpec command = CommandSpec.create();
+        assertThat(Stream.of(
+                                "as in traffic: [routes: ['Ingress/cart']]",
+                                "In 'match', write [cookie: 'canary: always']",
+                                "for example with set: ['image.repository': '{repository}', 'image.tag': '{tag}']",
+                                "to: '3' is ambiguous")
+                        .map(text -> OptionProblems.withOptions(text, command)))
+                .containsExactly(
+                        "as in --traffic routes=Ingress/cart",
+                        "In --traffic, write 'match=cookie canary: always'",
+                        "for example with 'set.image.repository={repository}; set.image.tag={tag}' in --helm",
+                        "the version '3' is ambiguous");
     }
 }
