@@ -1,5 +1,13 @@
 package io.jenkins.plugins.greyrelease.cli;
 
+import static io.jenkins.plugins.greyrelease.cli.CommandGroup.CONTROL;
+import static io.jenkins.plugins.greyrelease.cli.CommandGroup.GETTING_STARTED;
+import static io.jenkins.plugins.greyrelease.cli.CommandGroup.HIDDEN;
+import static io.jenkins.plugins.greyrelease.cli.CommandGroup.INSPECT;
+import static io.jenkins.plugins.greyrelease.cli.CommandGroup.OPERATE;
+import static io.jenkins.plugins.greyrelease.cli.CommandGroup.OTHER;
+import static io.jenkins.plugins.greyrelease.cli.CommandGroup.RELEASE;
+
 import io.jenkins.plugins.greyrelease.cli.bench.BenchCommand;
 import io.jenkins.plugins.greyrelease.cli.init.InitCommand;
 import io.jenkins.plugins.greyrelease.cli.option.CommonOptions;
@@ -13,9 +21,7 @@ import io.jenkins.plugins.greyrelease.runtime.BuildInfo;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -30,48 +36,48 @@ import picocli.CommandLine.Spec;
         name = "grey",
         mixinStandardHelpOptions = true,
         versionProvider = Grey.Version.class,
-        description = "Plans, rehearses and runs grey releases, which update an app in batches across many"
-                + " Kubernetes clusters. A rehearsal runs a Jenkinsfile without Jenkins or a real cluster.",
-        exitCodeListHeading = "%nExit codes:%n",
         synopsisSubcommandLabel = "COMMAND")
 public final class Grey implements Runnable {
 
-    /** All subcommands. Register new subcommands here. */
-    private static final List<Class<?>> COMMANDS = List.of(
-            InitCommand.class,
-            VersionCommand.class,
-            PlanCommand.class,
-            LivePlanCommand.class,
-            RehearseCommand.class,
-            RunCommand.class,
-            UndoCommand.class,
-            StatusCommand.class,
-            HistoryCommand.class,
-            VersionsCommand.class,
-            ImagesCommand.class,
-            ReleaseCommandSet.Pause.class,
-            ReleaseCommandSet.Resume.class,
-            ReleaseCommandSet.Next.class,
-            ReleaseCommandSet.Promote.class,
-            ReleaseCommandSet.Rollback.class,
-            ReleaseCommandSet.Abort.class,
-            SimulateCommand.class,
-            DoctorCommand.class,
-            GateCommand.class,
-            BenchCommand.class,
-            IsolateCommand.class,
-            ExecCommand.class,
-            NodeLabelsCommand.class,
-            CapacityCommand.class,
-            RacksCommand.class,
-            AutoscaleCommand.class,
-            EventsCommand.class,
-            FailoverCommand.class,
-            FreezeCommand.class,
-            LoadClassesCommand.class,
-            TrafficCommand.class,
-            CompletionCommand.class,
-            CommandLine.HelpCommand.class);
+    /** All subcommands, in the order of the help. Register new subcommands here. */
+    private static final List<CommandGroup.Entry> COMMANDS = List.of(
+            GETTING_STARTED.with(InitCommand.class, "Set up this repository"),
+            GETTING_STARTED.with(RehearseCommand.class, "Test a Jenkinsfile safely"),
+            GETTING_STARTED.with(SimulateCommand.class, "Serve simulated clusters"),
+            GETTING_STARTED.with(DoctorCommand.class, "Check cluster access"),
+            RELEASE.with(PlanCommand.class, "Show the batches"),
+            RELEASE.with(RunCommand.class, "Release a new version"),
+            RELEASE.with(UndoCommand.class, "Undo a finished release"),
+            RELEASE.with(GateCommand.class, "Replay a metric gate"),
+            CONTROL.with(ReleaseCommandSet.Pause.class, "Pause the release"),
+            CONTROL.with(ReleaseCommandSet.Resume.class, "Resume or take it over"),
+            CONTROL.with(ReleaseCommandSet.Next.class, "Skip to the next batch"),
+            CONTROL.with(ReleaseCommandSet.Promote.class, "Finish it without checks"),
+            CONTROL.with(ReleaseCommandSet.Rollback.class, "Restore the old version"),
+            CONTROL.with(ReleaseCommandSet.Abort.class, "Stop it as --on-abort set"),
+            INSPECT.with(StatusCommand.class, "Show releases in progress"),
+            INSPECT.with(HistoryCommand.class, "Show past releases"),
+            INSPECT.with(VersionsCommand.class, "Compare running versions"),
+            INSPECT.with(ImagesCommand.class, "Show base images in use"),
+            OPERATE.with(FreezeCommand.class, "Block releases for a time"),
+            OPERATE.with(FailoverCommand.class, "Move apps off a cluster"),
+            OPERATE.with(IsolateCommand.class, "Take a pod out of service"),
+            OPERATE.with(ExecCommand.class, "Run a command in all pods"),
+            OPERATE.with(NodeLabelsCommand.class, "Label nodes from a table"),
+            OPERATE.with(RacksCommand.class, "Spread apps over racks"),
+            OPERATE.with(CapacityCommand.class, "Recommend CPU and memory"),
+            OPERATE.with(AutoscaleCommand.class, "Scale apps by metrics"),
+            OPERATE.with(TrafficCommand.class, "Publish rules to proxies"),
+            OPERATE.with(EventsCommand.class, "Forward pod events"),
+            OTHER.with(VersionCommand.class),
+            OTHER.with(BenchCommand.class),
+            OTHER.with(CompletionCommand.class),
+            OTHER.with(CommandLine.HelpCommand.class),
+            HIDDEN.with(LivePlanCommand.class),
+            HIDDEN.with(LoadClassesCommand.class));
+
+    /** The arguments that need no subcommand if they are given alone. */
+    private static final List<String> OWN_OPTIONS = List.of("--help", "-h", "--version", "-V");
 
     private static final List<String> HELP = List.of("help", "--help", "-h");
 
@@ -124,9 +130,7 @@ public final class Grey implements Runnable {
 
     /** The names of all subcommands, including the hidden ones. */
     static List<String> commandNames() {
-        return COMMANDS.stream()
-                .map(each -> each.getAnnotation(Command.class).name())
-                .toList();
+        return COMMANDS.stream().map(CommandGroup.Entry::name).toList();
     }
 
     /** Runs the command with the given clock and clients. */
@@ -149,7 +153,6 @@ public final class Grey implements Runnable {
                 })
                 .setExecutionExceptionHandler(
                         (failure, where, parsed) -> CommandFailures.report(failure, where, plainErr, grey.debug));
-        command.getCommandSpec().usageMessage().exitCodeList(codes());
         if (HELP.stream().anyMatch(List.of(routed)::contains)) {
             command.setUsageHelpWidth(Consoles.helpWidth());
         }
@@ -173,25 +176,29 @@ public final class Grey implements Runnable {
                         : CommandLine.defaultFactory().create(type);
             }
         });
-        commandsToRegister(args).forEach(command::addSubcommand);
+        commandsToRegister(args).forEach(each -> command.addSubcommand(each.type()));
+        HelpLayout.install(command, COMMANDS);
         return command;
     }
 
     /**
      * Returns the commands to register with picocli. Usually this is only the command named by the first argument.
      * Registering all commands slows down startup, because picocli inspects every option of each one. All commands are
-     * registered for help, for completion and for an unknown command name.
+     * registered for {@code grey help}, for completion and for an unknown command name.
      */
-    private static List<Class<?>> commandsToRegister(String... args) {
+    private static List<CommandGroup.Entry> commandsToRegister(String... args) {
+        if (args.length == 1 && OWN_OPTIONS.contains(args[0])) {
+            return List.of();
+        }
         String first = Arrays.stream(args)
                 .filter(each -> !each.equals("--debug"))
                 .findFirst()
                 .orElse("");
         return COMMANDS.stream()
-                .filter(each -> each.getAnnotation(Command.class).name().equals(first))
-                .filter(each -> each != CommandLine.HelpCommand.class && each != CompletionCommand.class)
+                .filter(each -> each.name().equals(first))
+                .filter(each -> each.type() != CommandLine.HelpCommand.class && each.type() != CompletionCommand.class)
                 .findFirst()
-                .<List<Class<?>>>map(List::of)
+                .map(List::of)
                 .orElse(COMMANDS);
     }
 
@@ -205,14 +212,6 @@ public final class Grey implements Runnable {
                                         !each.getCommandSpec().usageMessage().hidden())
                                 .map(CommandLine::getCommandName)
                                 .collect(Collectors.joining(", ")));
-    }
-
-    private static Map<String, String> codes() {
-        Map<String, String> codes = new LinkedHashMap<>();
-        for (String line : ExitCodes.listed()) {
-            codes.put(line.substring(0, line.indexOf(':')), line.substring(line.indexOf(':') + 1));
-        }
-        return codes;
     }
 
     /** Provides the text of {@code --version}. */

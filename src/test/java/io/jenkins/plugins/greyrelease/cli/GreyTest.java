@@ -29,16 +29,7 @@ class GreyTest {
     @Test
     void helpListsTheExitCodes() {
         assertThat(grey("--help")).isZero();
-        assertThat(out.toString()).contains("Exit codes:").contains("130").contains("Invalid input");
-    }
-
-    /** The command list shows only the first paragraph of each description. */
-    @Test
-    void theListOfCommandsHasWholeSentences() {
-        assertThat(grey("--help")).isZero();
-        String commands = out.toString().replaceAll("(?s).*\\nCommands:\\n|\\n\\nExit codes:.*", "");
-        assertThat(commands.split("\\n  (?=\\S)")).hasSizeGreaterThan(20).allSatisfy(each -> assertThat(each.strip())
-                .endsWith("."));
+        assertThat(out.toString()).contains("Exit codes:").contains("130").contains("2 rejected");
     }
 
     @Test

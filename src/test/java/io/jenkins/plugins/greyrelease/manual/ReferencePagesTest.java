@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Compares the reference pages for exit codes and environment variables with the code. */
@@ -16,12 +15,8 @@ class ReferencePagesTest {
 
     @Test
     void exitCodesMatchTheHelp() {
-        List<String> rows = Stream.of(ExitCodes.listed())
-                .map(code -> "| " + code.strip().replaceFirst(":", " | ") + " |")
-                .toList();
-
-        assertThat(Manual.matches("(?m)^(\\| \\d+ \\|.*)", page("exit-codes.md").replace("`", "")))
-                .isEqualTo(rows);
+        assertThat(Manual.matches("(?m)^\\| (\\d+) \\|", page("exit-codes.md")))
+                .isEqualTo(Manual.matches("(\\d+)", ExitCodes.SUMMARY));
     }
 
     @Test

@@ -42,12 +42,14 @@ final class BenchFleetCommand extends BaseCommand {
 
     @Option(
             names = "--clusters",
+            paramLabel = "N",
             defaultValue = "100",
             description = "Number of simulated clusters (default: ${DEFAULT-VALUE}).")
     private int clusters;
 
     @Option(
             names = "--waves",
+            paramLabel = "N",
             defaultValue = "20%,30%,rest",
             description =
                     "Comma-separated wave sizes. Each size is a number of clusters or a percentage of all clusters (default: 20%%,30%%,rest).")
@@ -55,6 +57,7 @@ final class BenchFleetCommand extends BaseCommand {
 
     @Option(
             names = "--apps",
+            paramLabel = "N",
             defaultValue = "10",
             description = "Number of apps to release concurrently. Use 0 to skip the"
                     + " wave scenarios (default: ${DEFAULT-VALUE}).")
@@ -62,18 +65,21 @@ final class BenchFleetCommand extends BaseCommand {
 
     @Option(
             names = "--pods",
+            paramLabel = "N",
             defaultValue = "2",
             description = "Number of pods per app in each cluster (default: ${DEFAULT-VALUE}).")
     private int pods;
 
     @Option(
             names = "--batches",
+            paramLabel = "SIZES",
             defaultValue = "1,rest",
             description = "Comma-separated batch sizes in each cluster (default: ${DEFAULT-VALUE}).")
     private String batches;
 
     @Option(
             names = "--restarted",
+            paramLabel = "N",
             defaultValue = "1000",
             description =
                     "Number of releases to resume in the scenario that kills and restarts the process running them. Use 0 to skip that scenario (default: ${DEFAULT-VALUE}).")
@@ -81,6 +87,7 @@ final class BenchFleetCommand extends BaseCommand {
 
     @Option(
             names = "--hours",
+            paramLabel = "N",
             defaultValue = "3",
             description = "Number of hours that releases wait for approval. Use 0 to skip"
                     + " the waiting scenario (default: ${DEFAULT-VALUE}).")
@@ -88,12 +95,14 @@ final class BenchFleetCommand extends BaseCommand {
 
     @Option(
             names = "--waiting",
+            paramLabel = "N",
             defaultValue = "500",
             description = "Number of releases that wait for approval (default: ${DEFAULT-VALUE}).")
     private int waiting;
 
     @Option(
             names = "--deployments",
+            paramLabel = "N",
             defaultValue = "10000",
             description =
                     "Total number of Deployments in all clusters, for the scenario where releases wait for approval (default: ${DEFAULT-VALUE}).")

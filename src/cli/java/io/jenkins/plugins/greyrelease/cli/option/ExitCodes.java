@@ -23,6 +23,9 @@ public final class ExitCodes {
     /** Stopped by a user, a rejected approval or a timeout. */
     public static final int ABORTED = 130;
 
+    /** The line of {@code grey --help}. */
+    public static final String SUMMARY = "Exit codes: 0 ok, 1 failed, 2 rejected, 3 not finished, 70 bug, 130 stopped";
+
     private ExitCodes() {}
 
     /** The exit code of a command that runs one step. */
@@ -41,18 +44,6 @@ public final class ExitCodes {
             case REFUSED -> BAD_INPUT;
             case OPEN -> OPEN;
             case ABORTED -> ABORTED;
-        };
-    }
-
-    /** Returns the {@code code:meaning} entries for {@code --help}. */
-    public static String[] listed() {
-        return new String[] {
-            "  0:Success: the plan was computed, or the release completed in all clusters.",
-            "  1:Failure: the release was rolled back, or some clusters remain on the old version.",
-            "  2:Invalid input, or the release was rejected. Nothing was changed.",
-            "  3:Not finished: the release is in progress or paused, or a cluster is unreachable.",
-            " 70:Internal error in grey, such as a violated safety invariant.",
-            "130:Stopped: the release was aborted, was not approved, or timed out."
         };
     }
 }

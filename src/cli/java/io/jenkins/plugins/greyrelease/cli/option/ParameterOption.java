@@ -5,6 +5,7 @@ import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.StepSpec.Type;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import picocli.CommandLine.Model.OptionSpec;
 
@@ -15,6 +16,39 @@ final class ParameterOption {
      * separately.
      */
     private static final Set<String> CLUSTERS = Set.of("without", "from", "to");
+
+    /** The placeholders that do not follow from a parameter's type. */
+    private static final Map<String, String> LABELS = Map.ofEntries(
+            Map.entry("apps", "[NAMESPACE/]APP"),
+            Map.entry("asUser", "USER"),
+            Map.entry("bad", "COUNTER"),
+            Map.entry("clusterLabel", "LABEL"),
+            Map.entry("config", "PATH"),
+            Map.entry("container", "NAME"),
+            Map.entry("deploy", "KEY=VALUE;..."),
+            Map.entry("firstNodes", "KEY=VALUE"),
+            Map.entry("from", "CLUSTER"),
+            Map.entry("gitops", "refuse|handled|KEY=VALUE;..."),
+            Map.entry("helm", "KEY=VALUE;..."),
+            Map.entry("image", "NAME:TAG"),
+            Map.entry("kustomize", "DIR"),
+            Map.entry("label", "KEY"),
+            Map.entry("manifest", "FILE"),
+            Map.entry("namespaceLabel", "LABEL"),
+            Map.entry("patch", "FILE|YAML"),
+            Map.entry("pod", "NAME|worst"),
+            Map.entry("podLabel", "LABEL"),
+            Map.entry("podSelector", "KEY=VALUE"),
+            Map.entry("reason", "TEXT"),
+            Map.entry("report", "FILE"),
+            Map.entry("requests", "COUNTER"),
+            Map.entry("serviceLabel", "LABEL"),
+            Map.entry("source", "NAME"),
+            Map.entry("statusLabel", "LABEL"),
+            Map.entry("to", "CLUSTER"),
+            Map.entry("topologyKey", "LABEL"),
+            Map.entry("traffic", "pods|KEY=VALUE;..."),
+            Map.entry("without", "CLUSTER"));
 
     private ParameterOption() {}
 
@@ -37,7 +71,7 @@ final class ParameterOption {
                 option.type(List.class)
                         .auxiliaryTypes(String.class)
                         .splitRegex(",")
-                        .paramLabel("NAME")
+                        .paramLabel(LABELS.getOrDefault(parameter.name(), "NAME"))
                         .completionCandidates(
                                 CLUSTERS.contains(parameter.name()) ? new CompletionCandidates.Clusters() : null)
                         .build();
@@ -56,7 +90,7 @@ final class ParameterOption {
             case DURATION -> "TIME";
             default ->
                 parameter.choices().isEmpty()
-                        ? parameter.name().toUpperCase(Locale.ROOT)
+                        ? LABELS.getOrDefault(parameter.name(), "TEXT")
                         : String.join("|", parameter.choices());
         };
     }
@@ -70,6 +104,10 @@ final class ParameterOption {
         boolean showsDefault = !parameter.isRequired()
                 && !parameter.defaultDescription().isEmpty()
                 && parameter.type() != Type.BOOLEAN;
-        return (showsDefault ? help + " Default: " + parameter.defaultDescription() + "." : help).replace("%", "%%");
+        return (showsDefault ? help + " Default: " + parameter.defaultDescription() + "." : help)
+                .replace("In a form or on the command line, write", "Write")
+                .replace("In a Jenkins form or on the command line, write", "Write")
+                .replaceAll("\\b([Tt]h(?:e|is)) step\\b", "$1 command")
+                .replace("%", "%%");
     }
 }
