@@ -10,6 +10,7 @@ import io.jenkins.plugins.greyrelease.pipeline.spi.CallSpec.Type;
 import io.jenkins.plugins.greyrelease.pipeline.spi.InvalidCallException;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepBody;
 import io.jenkins.plugins.greyrelease.pipeline.spi.Symbols;
+import io.jenkins.plugins.greyrelease.step.CommonParameters;
 import io.jenkins.plugins.greyrelease.step.release.RollbackArgs;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -79,8 +80,14 @@ record Arguments(Map<String, Object> named, StepBody body, List<String> unknown)
         boolean last = !rest.isEmpty() && rest.get(rest.size() - 1) instanceof StepBody;
         boolean isBlock = last && (spec.block() != Block.NONE || !takesBodyAsSole(spec));
         if (!isBlock) {
-            if (spec.block() == Block.REQUIRED) {
-                problems.add("requires a block { … }");
+            // The step itself checks the value, which is not known before the pipeline runs.
+            String noCheck = CommonParameters.NO_CHECK.name();
+            boolean offersNoCheck = spec.params().containsKey(noCheck);
+            boolean setsNoCheck = offersNoCheck
+                    && rest.stream().anyMatch(each -> each instanceof Map<?, ?> named && named.containsKey(noCheck));
+            if (spec.block() == Block.REQUIRED && !setsNoCheck) {
+                problems.add("requires a block { … }"
+                        + (offersNoCheck ? ". To release without a check, set noCheck: true instead" : ""));
             }
             return null;
         }

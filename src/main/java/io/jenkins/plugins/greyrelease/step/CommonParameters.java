@@ -27,6 +27,10 @@ public final class CommonParameters {
                     "failOnUnstable", "Fail the check if a step marks the build as unstable")
             .help(
                     "Whether to fail the check when a step inside it, such as junit or catchError, marks the build as UNSTABLE or FAILURE. If not set, the release continues with a warning.");
+    public static final Parameter<Boolean> NO_CHECK = Parameter.flag("noCheck", "Release without a check")
+            .help(
+                    "Whether to release without a check. If set, the step must have no block, and a batch passes as soon as its pods are available.");
+
     public static final Parameter<LabelSelector> POD_SELECTOR = Parameter.selector("podSelector", "Pod selector")
             .ifAbsent("all pods of the app")
             .help("Label selector that limits the step to matching pods.");

@@ -1,6 +1,7 @@
 package io.jenkins.plugins.greyrelease.step;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -60,6 +61,27 @@ public record StepSpec(
 
     public boolean needsBlock() {
         return block == Block.REQUIRED;
+    }
+
+    /** Whether the step runs without its block if the call sets {@code noCheck}. */
+    private boolean offersNoCheck() {
+        return parameters.contains(CommonParameters.NO_CHECK);
+    }
+
+    /** Returns an error message if a call lacks a required block, or has a block although it sets {@code noCheck}. */
+    public Optional<String> blockError(Map<String, Object> arguments, boolean hasBlock) {
+        boolean isUnchecked = offersNoCheck() && new ArgumentReader(this, arguments).get(CommonParameters.NO_CHECK);
+        if (isUnchecked && hasBlock) {
+            return Optional.of(
+                    name
+                            + ": the block would never run, because 'noCheck' is set. Remove the block or 'noCheck'. Nothing was changed");
+        }
+        return needsBlock() && !hasBlock && !isUnchecked
+                ? Optional.of(name + " requires a block. Add a block (it can be empty) after the arguments: " + name
+                        + "(…) { }."
+                        + (offersNoCheck() ? " To release without a check, set noCheck: true instead." : "")
+                        + " Nothing was changed")
+                : Optional.empty();
     }
 
     /** Whether the parameter is displayed outside the advanced section of a form. */

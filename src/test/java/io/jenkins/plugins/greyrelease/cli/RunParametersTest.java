@@ -58,11 +58,11 @@ class RunParametersTest {
     /**
      * Returns the parameters that describe the release itself. The parameters that select the app and the clusters are
      * excluded, because their command-line options are shared with other commands. {@code plan} is also excluded,
-     * because a plan file contains all other parameters.
+     * because a plan file contains all other parameters. {@code noCheck} concerns the check, not the release.
      */
     static Stream<Parameter<?>> thoseAboutTheRelease() {
-        return parameters()
-                .filter(each -> !List.of("app", "namespace", "clusters", "plan").contains(each.name()));
+        return parameters().filter(each -> !List.of("app", "namespace", "clusters", "plan", "noCheck")
+                .contains(each.name()));
     }
 
     private static String option(String parameter) {

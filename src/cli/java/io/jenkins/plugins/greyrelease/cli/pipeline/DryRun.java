@@ -97,6 +97,9 @@ final class DryRun {
 
     private void validate(StepSpec spec, Map<String, Object> given, boolean hasBlock) {
         if (StepCatalog.releases().contains(spec)) {
+            spec.blockError(given, hasBlock).ifPresent(reason -> {
+                throw new RefusedException(reason);
+            });
             ReleaseRequest.of(spec, given);
         } else if (spec == StepCatalog.MANUAL_APPROVAL) {
             approval.check(ManualApprovalArgs.from(given));

@@ -3,6 +3,7 @@ package io.jenkins.plugins.greyrelease.pipeline.plugin;
 import io.jenkins.plugins.greyrelease.pipeline.spi.Interruption;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepBody;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepContext;
+import io.jenkins.plugins.greyrelease.step.RefusedException;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.StopCauses;
 import io.jenkins.plugins.greyrelease.step.approval.ManualApprovalArgs;
@@ -45,6 +46,9 @@ final class ReleaseSteps {
         @Override
         void start(StepContext context, Map<String, Object> given, StepHost host) {
             context.checksNothing();
+            step.blockError(given, host.hasBlock()).ifPresent(reason -> {
+                throw new RefusedException(reason);
+            });
             ToolArgument.checkPipeline(step, given);
             ReleaseRequest request = ReleaseRequest.of(step, UnknownFiles.replaced(context, step, given));
             host.beforeRequest(request);

@@ -21,6 +21,7 @@ import io.jenkins.plugins.greyrelease.runtime.NamePatterns;
 import io.jenkins.plugins.greyrelease.step.AppName;
 import io.jenkins.plugins.greyrelease.step.ArgumentReader;
 import io.jenkins.plugins.greyrelease.step.ClusterChoice;
+import io.jenkins.plugins.greyrelease.step.CommonParameters;
 import io.jenkins.plugins.greyrelease.step.Parameter;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
 import java.time.Duration;
@@ -195,6 +196,7 @@ public record CanaryBatchArgs(
                     SOAK,
                     ON_FAILURE,
                     FAIL_ON_UNSTABLE,
+                    CommonParameters.NO_CHECK,
                     ON_ABORT,
                     MAX_FAILED_CLUSTERS,
                     TrafficArgument.PARAMETER,
@@ -231,6 +233,7 @@ public record CanaryBatchArgs(
                     PROGRESS_DEADLINE,
                     ON_FAILURE,
                     FAIL_ON_UNSTABLE,
+                    CommonParameters.NO_CHECK,
                     ON_ABORT,
                     MAX_FAILED_CLUSTERS,
                     GITOPS,
@@ -316,6 +319,7 @@ public record CanaryBatchArgs(
                 !ToolArgument.commits(reader) && reader.get(GITOPS) == Gitops.HANDLED,
                 reader.get(SUPERSEDE),
                 reader.get(WITHOUT));
+        reader.get(CommonParameters.NO_CHECK);
         args.checkCombinations(reader);
         reader.end();
         return args;

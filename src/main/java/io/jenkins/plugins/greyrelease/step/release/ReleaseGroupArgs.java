@@ -68,6 +68,7 @@ public record ReleaseGroupArgs(
                     CanaryBatchArgs.SOAK,
                     ON_FAILURE,
                     FAIL_ON_UNSTABLE,
+                    CommonParameters.NO_CHECK,
                     CanaryBatchArgs.ON_ABORT,
                     TRAFFIC,
                     CanaryBatchArgs.WITHOUT)
