@@ -33,6 +33,7 @@ record ReleasePreview(LiveSession session, PrintWriter out, PrintWriter err) {
     int dryRun(ReleaseSpec release, IfBusy ifBusy, Optional<SavedRelease> saved) throws InterruptedException {
         Map<String, Object> result = new LinkedHashMap<>();
         session.setResult(result);
+        out.println("dry run: nothing is changed");
         if (!release.isGroup()) {
             return dryRun(release, ifBusy, saved, result);
         }

@@ -78,7 +78,7 @@ class DryRunTest {
         List<String> before = clusters.fleet.writes();
 
         assertThat(clusters.grey(ExitCodes.OK, test.dry("")))
-                .contains(test.shown(), "dry run, nothing was changed")
+                .contains(test.shown())
                 .doesNotContain("a dry run tried");
         JsonNode json = clusters.json(test.dry(" -o json"));
         assertThat(json.path("dryRun").asBoolean()).isTrue();

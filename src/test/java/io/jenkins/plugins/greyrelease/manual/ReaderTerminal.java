@@ -59,7 +59,8 @@ final class ReaderTerminal implements AutoCloseable {
             case "exec" -> exec(args);
             case "images" -> assertThat(succeeds(connected(args))).contains("pay/legacy");
             case "plan" -> succeeds(args.contains("live") ? connected(args) : args);
-            case "run" -> assertThat(succeeds(connected(args))).contains("RELEASED");
+            case "run" ->
+                assertThat(succeeds(connected(args))).contains(args.contains("--dry-run") ? "dry run" : "RELEASED");
             default -> succeeds(connected(args));
         }
     }

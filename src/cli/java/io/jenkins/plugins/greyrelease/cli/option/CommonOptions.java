@@ -28,10 +28,7 @@ public final class CommonOptions {
         find(command, DryRunOption.class).ifPresent(each -> common.put("dryRun", each.isSet()));
         common.put("exitCode", code);
         output.ifPresent(each -> each.printResult(common));
-        if (code == ExitCodes.OK && DryRunOption.isSetIn(command)) {
-            out.flush();
-            err.println("grey: dry run, nothing was changed");
-        }
+
         return code;
     }
 
