@@ -98,6 +98,15 @@ public abstract class NewVersionStep extends ReleaseStep {
         set("onFailure", onFailure);
     }
 
+    public Object getNoCheck() {
+        return given("noCheck");
+    }
+
+    @DataBoundSetter
+    public void setNoCheck(Object noCheck) {
+        set("noCheck", noCheck);
+    }
+
     public Object getFailOnUnstable() {
         return given("failOnUnstable");
     }

@@ -55,7 +55,10 @@ final class ReleaseExecution extends StepExecution {
     static ReleaseExecution of(GreyStep step, StepContext context) throws IOException, InterruptedException {
         Map<String, Object> arguments =
                 JobDefaults.under(context.get(Run.class).getParent(), step.spec(), step.arguments());
-        GreyStep.requireBlock(step.spec(), context.hasBody());
+        Optional<String> blockError = step.spec().blockError(arguments, context.hasBody());
+        if (blockError.isPresent()) {
+            throw new AbortException(blockError.get());
+        }
         GreyStep.read(step.arguments(), given -> {
             ToolArgument.checkPipeline(step.spec(), given);
             return given;

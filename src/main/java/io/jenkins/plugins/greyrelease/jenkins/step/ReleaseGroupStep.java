@@ -77,6 +77,15 @@ public final class ReleaseGroupStep extends NamespaceStep {
         set("onFailure", onFailure);
     }
 
+    public Object getNoCheck() {
+        return given("noCheck");
+    }
+
+    @DataBoundSetter
+    public void setNoCheck(Object noCheck) {
+        set("noCheck", noCheck);
+    }
+
     public Object getFailOnUnstable() {
         return given("failOnUnstable");
     }
