@@ -2,10 +2,12 @@ package io.jenkins.plugins.greyrelease.cli;
 
 import io.jenkins.plugins.greyrelease.cli.option.BaseCommand;
 import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
-import io.jenkins.plugins.greyrelease.manifest.ManifestJson;
+import io.jenkins.plugins.greyrelease.cli.option.OutputOption;
 import io.jenkins.plugins.greyrelease.runtime.BuildInfo;
+import java.util.Map;
+import java.util.TreeMap;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 
 /** {@code grey version}: prints the version and the commit. */
 @Command(
@@ -14,13 +16,17 @@ import picocli.CommandLine.Option;
         description = "Prints the version of grey, and the commit from which it was built.")
 final class VersionCommand extends BaseCommand {
 
-    @Option(names = "--json", description = "Prints JSON.")
-    private boolean json;
+    @Mixin
+    private OutputOption output;
 
     @Override
     public Integer call() {
         BuildInfo build = BuildInfo.current();
-        out().println(json ? ManifestJson.MAPPER.valueToTree(build).toPrettyString() : "grey " + build);
+        if (output.isJson()) {
+            output.setResult(new TreeMap<>(Map.of("version", build.version(), "commit", build.commit())));
+        } else {
+            out().println("grey " + build);
+        }
         return ExitCodes.OK;
     }
 }

@@ -31,7 +31,7 @@ class CommandHabitsTest {
 
     /** The commands that have none of the habits. An entry also covers the subcommands. */
     private static final Map<String, String> WITHOUT_HABITS =
-            Map.of("bench", BENCH, "completion", TEXT, "help", TEXT, "load-classes", "is run only by the launcher");
+            Map.of("bench", BENCH, "version", "concerns no app and no cluster", "completion", TEXT, "help", TEXT, "load-classes", "is run only by the launcher");
 
     @TempDir
     Path directory;

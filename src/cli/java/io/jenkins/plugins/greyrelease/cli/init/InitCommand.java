@@ -3,7 +3,9 @@ package io.jenkins.plugins.greyrelease.cli.init;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.jenkins.plugins.greyrelease.cli.option.BaseCommand;
 import io.jenkins.plugins.greyrelease.cli.option.CompletionCandidates;
+import io.jenkins.plugins.greyrelease.cli.option.DryRunOption;
 import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
+import io.jenkins.plugins.greyrelease.cli.option.OutputOption;
 import io.jenkins.plugins.greyrelease.cli.option.TextFiles;
 import io.jenkins.plugins.greyrelease.deploy.LocalPrograms;
 import io.jenkins.plugins.greyrelease.kube.client.Kubeconfigs;
@@ -19,10 +21,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -86,8 +90,11 @@ public final class InitCommand extends BaseCommand {
             description = "Root of the repository (default: the current directory).")
     private Path directory = Path.of(".");
 
-    @Option(names = "--dry-run", description = "Prints the files instead of writing them.")
-    private boolean dryRun;
+    @Mixin
+    private DryRunOption dryRun;
+
+    @Mixin
+    private OutputOption output;
 
     private final List<String> notes = new ArrayList<>();
 
@@ -127,7 +134,9 @@ public final class InitCommand extends BaseCommand {
         out().println("Clusters: "
                 + targets.clusters().stream().map(Targets.Target::name).collect(Collectors.joining(", ")));
         out().println();
-        write(root, files);
+        List<String> created = write(root, files);
+        output.setResult(
+                new TreeMap<>(Map.of("app", chosen + "/" + step.app().app(), "files", created, "notes", notes)));
         notes.forEach(note -> out().println("note: " + note));
         String arguments = jenkinsfile + (fleetFile.equals("fleet.yaml") ? "" : " --fleet " + fleetFile);
         out().println();
@@ -266,7 +275,9 @@ public final class InitCommand extends BaseCommand {
         return "";
     }
 
-    private void write(Path root, Map<String, String> files) throws IOException {
+    /** Returns the files that did not exist. */
+    private List<String> write(Path root, Map<String, String> files) throws IOException {
+        List<String> created = new ArrayList<>();
         Path own = root.resolve(InitFiles.DIRECTORY);
         if (Files.exists(own, LinkOption.NOFOLLOW_LINKS) && !Files.isDirectory(own, LinkOption.NOFOLLOW_LINKS)) {
             throw usageError(own + " is not a directory. Rename it, and run the command again");
@@ -275,7 +286,10 @@ public final class InitCommand extends BaseCommand {
             Path file = root.resolve(each.getKey());
             if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
                 out().println("kept     " + each.getKey() + ", which already exists");
-            } else if (dryRun) {
+                continue;
+            }
+            created.add(each.getKey());
+            if (dryRun.isSet()) {
                 out().println("would create " + each.getKey() + ":");
                 out().println(each.getValue().indent(4));
             } else {
@@ -284,5 +298,6 @@ public final class InitCommand extends BaseCommand {
                 out().println("created  " + each.getKey());
             }
         }
+        return created;
     }
 }
