@@ -5,6 +5,7 @@ import io.jenkins.plugins.greyrelease.step.Parameter;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.StepSpec.Type;
 import io.jenkins.plugins.greyrelease.step.failover.ClusterFailoverArgs;
+import io.jenkins.plugins.greyrelease.step.release.ArgumentKeys;
 import io.jenkins.plugins.greyrelease.step.release.CanaryBatchArgs;
 import io.jenkins.plugins.greyrelease.step.release.ReleaseRequest;
 import java.util.List;
@@ -24,19 +25,8 @@ public final class FormField {
         this.parameter = parameter;
     }
 
-    /**
-     * Returns a step's basic or advanced fields, in declaration order.
-     *
-     * @param first true for the commonly set fields, false for all others
-     */
-    public static List<FormField> of(StepSpec spec, boolean first) {
-        return spec.parameters().stream()
-                .filter(parameter -> spec.isFirst(parameter) == first)
-                .map(parameter -> new FormField(spec, parameter))
-                .toList();
-    }
-
-    static FormField of(StepSpec spec, String name) {
+    /** Returns the field of the parameter with this name. */
+    public static FormField of(StepSpec spec, String name) {
         return spec.parameters().stream()
                 .filter(parameter -> parameter.name().equals(name))
                 .map(parameter -> new FormField(spec, parameter))
@@ -65,9 +55,8 @@ public final class FormField {
      */
     String placeholder(Language language) {
         if (parameter.defaultDescription().isEmpty()) {
-            return parameter.type() == Type.BATCHES
-                    ? language.say("page.example", "for example: {0}", "1, 50%, rest")
-                    : "";
+            String example = parameter.type() == Type.BATCHES ? "1, 50%, rest" : ArgumentKeys.example(parameter);
+            return example.isEmpty() ? "" : language.say("page.example", "for example: {0}", example);
         }
         String[] cases = CASE_SEPARATOR.split(new StepTexts(spec, language).defaultText(parameter), 2);
         return cases.length > 1 ? cases[0] + " …" : cases[0];

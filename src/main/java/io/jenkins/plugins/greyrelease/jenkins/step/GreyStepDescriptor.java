@@ -7,18 +7,19 @@ import hudson.model.Run;
 import hudson.model.TaskListener;
 import hudson.util.FormValidation;
 import io.jenkins.plugins.greyrelease.deploy.ToolParameters;
-import io.jenkins.plugins.greyrelease.jenkins.config.FormField;
 import io.jenkins.plugins.greyrelease.jenkins.config.StepTexts;
+import io.jenkins.plugins.greyrelease.jenkins.form.Fields;
+import io.jenkins.plugins.greyrelease.jenkins.form.StepForm;
 import io.jenkins.plugins.greyrelease.jenkins.reader.Language;
 import io.jenkins.plugins.greyrelease.step.Parameter;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
-import io.jenkins.plugins.greyrelease.step.release.ToolArgument;
 import jakarta.servlet.ServletException;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import net.sf.json.JSONObject;
@@ -41,6 +42,7 @@ public abstract class GreyStepDescriptor extends StepDescriptor implements Custo
     private static final String UNNAMED = "<anonymous>";
 
     private final StepSpec spec = GreyStep.specOf(getClass().getEnclosingClass());
+    private final StepForm form = new StepForm(spec);
 
     /**
      * Passes the names of unknown arguments to the step, so that the step can reject them when it starts. Jenkins
@@ -118,18 +120,9 @@ public abstract class GreyStepDescriptor extends StepDescriptor implements Custo
                 : super.argumentsToString(arguments);
     }
 
-    /** The basic fields, which the form always shows. */
-    public final List<FormField> getFirst() {
-        return FormField.of(spec, true);
-    }
-
-    public final List<FormField> getAdvanced() {
-        return FormField.of(spec, false);
-    }
-
-    /** Formats an argument for the form. Empty if the step is null. */
-    public final String shown(GreyStep step, String name) {
-        return step == null ? "" : FormValues.format(spec, name, step.given(name));
+    /** Returns the controls of the step's form. */
+    public final Fields fields() {
+        return form.fields();
     }
 
     /**
@@ -146,8 +139,9 @@ public abstract class GreyStepDescriptor extends StepDescriptor implements Custo
         String english = name.isEmpty()
                 ? spec.help()
                 : parameter.map(Parameter::helpWithDefault).orElse("");
-        String shown =
-                name.isEmpty() ? texts.help() : parameter.map(texts::help).orElse("");
+        String shown = name.isEmpty()
+                ? texts.help()
+                : form.help(name, Language.current()).orElse("");
         if (shown.equals(english)) {
             super.doHelp(request, response);
             return;
@@ -174,7 +168,7 @@ public abstract class GreyStepDescriptor extends StepDescriptor implements Custo
     /** Converts the form input to the values that a Jenkinsfile would have. */
     @Override
     public final Step newInstance(StaplerRequest2 req, JSONObject formData) throws FormException {
-        return step(ToolArgument.forPipeline(FormValues.arguments(spec, formData::opt)));
+        return step(form.arguments(formData::opt));
     }
 
     /**
@@ -193,15 +187,19 @@ public abstract class GreyStepDescriptor extends StepDescriptor implements Custo
         }
     }
 
-    /** Validates one form field. The field's name is the remaining part of the request path. */
+    /** Validates one form field. The remaining part of the request path identifies the field. */
     @POST
     public final FormValidation doCheckArgument(
-            StaplerRequest2 request, @AncestorInPath Item item, @QueryParameter String value) {
+            StaplerRequest2 request,
+            @AncestorInPath Item item,
+            @QueryParameter String value,
+            @QueryParameter String batches) {
         if (item != null && !item.hasPermission(Item.EXTENDED_READ)) {
             return FormValidation.ok();
         }
         String name = request.getRestOfPath().replaceFirst("^/", "");
-        List<String> problems = FormValues.problems(spec, name, value);
+        List<String> problems =
+                form.problems(name, Objects.toString(value, ""), Objects.toString(batches, ""), Language.current());
         return problems.isEmpty() ? FormValidation.ok() : FormValidation.error(String.join("\n", problems));
     }
 }

@@ -1,6 +1,7 @@
 package io.jenkins.plugins.greyrelease.jenkins.step;
 
 import hudson.Extension;
+import io.jenkins.plugins.greyrelease.jenkins.form.HelmSnippet;
 import io.jenkins.plugins.greyrelease.step.release.ReleaseGroupArgs;
 import org.jenkinsci.plugins.workflow.steps.StepContext;
 import org.jenkinsci.plugins.workflow.steps.StepExecution;
@@ -33,7 +34,7 @@ public final class ReleaseGroupStep extends NamespaceStep {
     }
 
     public Object getStages() {
-        return given("stages");
+        return HelmSnippet.ofStages(given("stages"));
     }
 
     @DataBoundSetter

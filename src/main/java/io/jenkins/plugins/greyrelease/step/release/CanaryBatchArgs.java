@@ -164,7 +164,7 @@ public record CanaryBatchArgs(
             .ifAbsent("all routes of the app are switched; if the app has no routes, its Services are switched")
             .help(
                     "Traffic settings, as a map with the keys 'match' (selects the test requests, which reach the new version before the switch) and 'routes' (the HTTPRoutes, GRPCRoutes, Ingresses or Istio"
-                            + " VirtualServices to switch). In a Jenkins form, write: match=header X-Canary: yes.");
+                            + " VirtualServices to switch).");
 
     public static final StepSpec SPEC = StepSpec.of("canaryBatch", "release an app in batches")
             .help(

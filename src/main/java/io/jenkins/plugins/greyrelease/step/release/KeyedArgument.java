@@ -143,8 +143,7 @@ final class KeyedArgument {
         } else if (given.get(key) != null) {
             bad(
                     key,
-                    "must be a map such as ['image.tag': '2.0']. In a form or on the command line, write " + key
-                            + ".image.tag=2.0");
+                    "must be a map such as ['image.tag': '2.0']. On the command line, write " + key + ".image.tag=2.0");
         }
         given.keySet().stream()
                 .filter(name -> name.startsWith(key + "."))

@@ -47,7 +47,7 @@ public record ReleaseGroupArgs(
     static final Parameter<Object> STAGES = Parameter.any("stages", "Stages")
             .required()
             .help(
-                    "List of stages, in release order. Each stage is a list of members, and each member is a map with 'app' and its new version, such as [app: 'cart', image: 'cart:2']. In a Jenkins form, write the list in YAML.");
+                    "List of stages, in release order. Each stage is a list of members, and each member is a map with 'app' and its new version, such as [app: 'cart', image: 'cart:2']. The list can also be a string in YAML.");
     static final Parameter<OnFailure> ON_FAILURE = Parameter.choice(
                     "onFailure", "On failure", List.of(OnFailure.ROLLBACK, OnFailure.PAUSE))
             .help(
@@ -78,7 +78,7 @@ public record ReleaseGroupArgs(
     private static final String ROUTES = "routes";
 
     /** The keys of a member. All but {@link #ROUTES} are parameters of {@code canaryBatch}. */
-    private static final List<String> MEMBER_KEYS = List.of(
+    static final List<String> MEMBER_KEYS = List.of(
             "app",
             "image",
             "container",

@@ -24,7 +24,7 @@ public record ToolArgument(DeployTool tool, boolean acceptsSharedConfig, boolean
     static final Parameter<Object> HELM = Parameter.any("helm", "Helm chart")
             .help(
                     "Chart to release with one helm upgrade, as a map with the keys chart, release, version, repo, values, set, setString, reuseValues, kubeContext and timeout."
-                            + " Requires Helm and a kubeconfig on the machine that has the workspace. In a form or on the command line, write: chart=charts/cart; values=values.yaml,values-{cluster}.yaml; set.image.tag=2.0.");
+                            + " Requires Helm and a kubeconfig on the machine that has the workspace. On the command line, write: chart=charts/cart; values=values.yaml,values-{cluster}.yaml; set.image.tag=2.0.");
 
     static final Parameter<Object> DEPLOY = Parameter.any("deploy", "Deploy command")
             .help(
@@ -70,7 +70,7 @@ public record ToolArgument(DeployTool tool, boolean acceptsSharedConfig, boolean
      */
     public static Map<String, Object> forPipeline(Map<String, Object> form) {
         Map<String, Object> arguments = new LinkedHashMap<>(form);
-        arguments.computeIfPresent(HELM.name(), (name, value) -> KeyedArgument.asMap(value, "chart"));
+        arguments.computeIfPresent(HELM.name(), (name, value) -> TextSyntax.helm(value));
         arguments.computeIfPresent(DEPLOY.name(), (name, value) -> KeyedArgument.asMap(value, "apply"));
         arguments.computeIfPresent(
                 GITOPS.name(), (name, value) -> isCommandText(value) ? KeyedArgument.asMap(value, "apply") : value);
@@ -112,20 +112,7 @@ public record ToolArgument(DeployTool tool, boolean acceptsSharedConfig, boolean
     }
 
     private static HelmChart chart(ArgumentReader reader, String app) {
-        KeyedArgument keys = new KeyedArgument(
-                reader,
-                HELM,
-                List.of(
-                        "chart",
-                        "release",
-                        "version",
-                        "repo",
-                        "values",
-                        "set",
-                        "setString",
-                        "reuseValues",
-                        "kubeContext",
-                        "timeout"));
+        KeyedArgument keys = new KeyedArgument(reader, HELM, ArgumentKeys.HELM.names());
         String release = keys.text("release");
         HelmChart chart = new HelmChart(
                 release.isEmpty() ? app : release,

@@ -23,13 +23,12 @@ final class TrafficArgument {
             .ifAbsent("routes are not changed")
             .help(
                     "Uses the app's HTTPRoutes, GRPCRoutes and Istio VirtualServices to control how much traffic the new version receives. The value 'pods' splits the traffic in proportion to the number"
-                            + " of pods. Alternatively, specify a map with these keys: 'weights' (percentage of requests in each batch), 'match' (requests that always reach the new version), 'users' (percentage of users in each batch; user IDs can be decimal, hexadecimal or text), 'mirror' (percentage of requests to copy to the new version) and 'routes' (the routes to change; an Ingress is changed only if it is listed here, as 'Ingress/NAME'). In a Jenkins form, write: weights=5 20 100; match=header X-Canary: yes.");
+                            + " of pods. Alternatively, specify a map with these keys: 'weights' (percentage of requests in each batch), 'match' (requests that always reach the new version), 'users' (percentage of users in each batch; user IDs can be decimal, hexadecimal or text), 'mirror' (percentage of requests to copy to the new version) and 'routes' (the routes to change; an Ingress is changed only if it is listed here, as 'Ingress/NAME'). On the command line, write: weights=5 20 100; match=header X-Canary: yes.");
 
-    private static final List<String> KEYS = List.of("weights", "match", "users", "mirror", "routes");
     private static final String ALLOWED =
             "must be 'pods' (split the traffic in proportion to the number of pods), or a map"
                     + " with any of the keys 'weights', 'match', 'users', 'mirror' and 'routes', such as [weights:"
-                    + " [5, 20, 100], match: [header: 'X-Canary: yes']]. In a Jenkins form or on the command line, write: weights=5 20 100; match=header X-Canary: yes";
+                    + " [5, 20, 100], match: [header: 'X-Canary: yes']]. On the command line, write: weights=5 20 100; match=header X-Canary: yes";
     private static final Pattern ROUTE = Pattern.compile(
             "([A-Z][A-Za-z]{0,62}|(HTTPRoute|GRPCRoute|VirtualService)/[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?)"
                     + "/[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?");
@@ -76,8 +75,8 @@ final class TrafficArgument {
         }
     }
 
-    /** Parses the notation used in web forms, such as {@code weights=5 20 100; match=header X-Canary: yes}. */
-    private static Map<String, Object> fields(String text) {
+    /** Parses the text syntax, such as {@code weights=5 20 100; match=header X-Canary: yes}. */
+    static Map<String, Object> fields(String text) {
         Map<String, Object> fields = new LinkedHashMap<>();
         for (String part : text.split(";")) {
             String[] pair = part.split("=", 2);
@@ -112,7 +111,9 @@ final class TrafficArgument {
     }
 
     private TrafficPolicy policy(Map<?, ?> given) {
-        if (given.isEmpty() || !given.keySet().stream().allMatch(key -> KEYS.contains(String.valueOf(key)))) {
+        if (given.isEmpty()
+                || !given.keySet().stream()
+                        .allMatch(key -> ArgumentKeys.TRAFFIC.names().contains(String.valueOf(key)))) {
             bad(ALLOWED);
             return TrafficPolicy.DEFAULT;
         }

@@ -21,6 +21,7 @@ import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.approval.ApprovalSummary;
 import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
+import io.jenkins.plugins.greyrelease.step.release.ArgumentKeys;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
@@ -185,6 +186,9 @@ class ChineseTest {
         for (StepSpec spec : StepCatalog.all()) {
             found.put("step." + spec.name() + ".title", Set.of(spec.title()));
             found.put("step." + spec.name() + ".help", Set.of(spec.help()));
+        }
+        for (StepSpec spec : Stream.concat(StepCatalog.all().stream(), ArgumentKeys.ALL.stream())
+                .toList()) {
             StepTexts texts = new StepTexts(spec, chinese);
             for (Parameter<?> parameter : spec.parameters()) {
                 Message otherwise = texts.message(parameter, "default", parameter.defaultDescription());

@@ -1,4 +1,4 @@
-package io.jenkins.plugins.greyrelease.jenkins.step;
+package io.jenkins.plugins.greyrelease.jenkins.form;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,7 +11,6 @@ import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,8 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FormValuesTest {
 
     private static Object typed(String step, String field, String text) {
-        return FormValues.arguments(StepCatalog.named(step).orElseThrow(), Map.of(field, text)::get)
-                .get(field);
+        return FormValues.argument(StepCatalog.named(step).orElseThrow(), field, text);
     }
 
     @Test
@@ -81,7 +79,8 @@ class FormValuesTest {
     void theDefaultThatAFieldShowsCanBeTyped() {
         for (StepSpec spec : StepCatalog.all()) {
             for (Parameter<?> parameter : spec.parameters()) {
-                FormValues.arguments(spec, Map.of(parameter.name(), parameter.defaultDescription())::get)
+                new StepForm(spec)
+                        .arguments(Map.of(parameter.name(), parameter.defaultDescription())::get)
                         .forEach((name, value) -> assertThat(StepArguments.problems(spec, name, value))
                                 .isEmpty());
             }
@@ -104,9 +103,12 @@ class FormValuesTest {
     void anUntouchedFormGivesNoArguments() {
         for (StepSpec spec : StepCatalog.all()) {
             Map<String, Object> fields = new HashMap<>();
-            Stream.concat(FormField.of(spec, true).stream(), FormField.of(spec, false).stream())
+            spec.names().stream()
+                    .map(name -> FormField.of(spec, name))
                     .forEach(field -> fields.put(field.getName(), field.isBox("") ? false : ""));
-            assertThat(FormValues.arguments(spec, fields::get)).as(spec.name()).isEmpty();
+            assertThat(new StepForm(spec).arguments(fields::get))
+                    .as(spec.name())
+                    .isEmpty();
         }
     }
 
@@ -179,7 +181,7 @@ class FormValuesTest {
     void explicitRollbackDiffersFromTheDefaultReaction() {
         Map<String, Object> form = Map.of("app", "statefulset/db", "onFailure", "rollback", "onAbort", "");
 
-        assertThat(FormValues.arguments(StepCatalog.CANARY_BATCH, form::get))
+        assertThat(new StepForm(StepCatalog.CANARY_BATCH).arguments(form::get))
                 .isEqualTo(Map.of("app", "statefulset/db", "onFailure", "rollback"));
         assertThat(FormValues.format(StepCatalog.CANARY_BATCH, "onFailure", "rollback"))
                 .isEqualTo("rollback");

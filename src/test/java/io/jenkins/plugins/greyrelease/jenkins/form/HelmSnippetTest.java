@@ -1,4 +1,4 @@
-package io.jenkins.plugins.greyrelease.jenkins.step;
+package io.jenkins.plugins.greyrelease.jenkins.form;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -19,5 +19,14 @@ class HelmSnippetTest {
         assertThat(Literals.write(HelmSnippet.of(given)))
                 .isEqualTo("[chart: 'c', set: [image: [tag: '2', name: 'x'], 'a[0].b': 1]]");
         assertThat(parsed(HelmSnippet.of(given))).isEqualTo(parsed(given));
+    }
+
+    @Test
+    void pathsOfMembersBecomeNestedMaps() {
+        Object stages = Literals.read("[[[app: 'a', helm: [set: ['image.tag': '2']]], [app: 'b']]]")
+                .orElseThrow();
+
+        assertThat(Literals.write(HelmSnippet.ofStages(stages)))
+                .isEqualTo("[[[app: 'a', helm: [set: [image: [tag: '2']]]], [app: 'b']]]");
     }
 }

@@ -1,19 +1,19 @@
-package io.jenkins.plugins.greyrelease.jenkins.step;
+package io.jenkins.plugins.greyrelease.jenkins.form;
 
+import edu.umd.cs.findbugs.annotations.CheckForNull;
 import io.jenkins.plugins.greyrelease.step.Parameter;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.StepSpec.Type;
 import io.jenkins.plugins.greyrelease.step.catalog.StepArguments;
 import io.jenkins.plugins.greyrelease.step.pod.PodExecArgs;
+import io.jenkins.plugins.greyrelease.step.release.ArgumentKeys;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -32,20 +32,11 @@ final class FormValues {
 
     private FormValues() {}
 
-    /**
-     * Returns the arguments of a submitted form.
-     *
-     * @param fields returns a field's value by name, or null if the form has no such field
-     */
-    static Map<String, Object> arguments(StepSpec spec, Function<String, Object> fields) {
-        Map<String, Object> arguments = new LinkedHashMap<>();
-        for (Parameter<?> parameter : spec.parameters()) {
-            String text = Objects.toString(fields.apply(parameter.name()), "").strip();
-            if (!text.isEmpty() && !meansNotGiven(parameter, text)) {
-                arguments.put(parameter.name(), of(spec, parameter, text));
-            }
-        }
-        return arguments;
+    /** Converts the content of a field to an argument. Returns null if the argument is omitted. */
+    static @CheckForNull Object argument(StepSpec spec, String name, @CheckForNull Object submitted) {
+        Parameter<?> parameter = parameter(spec, name).orElseThrow();
+        String text = Objects.toString(submitted, "").strip();
+        return text.isEmpty() || meansNotGiven(parameter, text) ? null : of(spec, parameter, text);
     }
 
     /**
@@ -79,6 +70,7 @@ final class FormValues {
         return switch (parameter.name()) {
             case "command" -> command(spec, text);
             case "nodes" -> nodes(text);
+            case "weights", "share" -> percentages(text);
             default -> list(text, false);
         };
     }
@@ -104,6 +96,14 @@ final class FormValues {
             }
         }
         return items;
+    }
+
+    /** Parses percentages that are separated by commas or spaces, such as {@code 0.5, 20 %, 100}. */
+    private static List<Object> percentages(String text) {
+        return Stream.of(text.replaceAll("(?<=\\d) ?%", "").split("[,\\s]+"))
+                .filter(each -> !each.isEmpty())
+                .map(each -> each.matches("\\d{1,3}\\.\\d") ? (Object) Double.valueOf(each) : number(each))
+                .toList();
     }
 
     /** Parses a command. Commas inside its arguments are not separators. */
@@ -166,10 +166,16 @@ final class FormValues {
         if (value instanceof List<?> list) {
             String plain = list.stream().map(String::valueOf).collect(Collectors.joining(", "));
             boolean reversible = !meansNotGiven(parameter, plain)
-                    && of(spec, parameter, plain).equals(list);
+                    && (of(spec, parameter, plain).equals(list) || isPercentages(parameter, list));
             return reversible ? plain : Literals.write(list);
         }
         return value instanceof Map ? Literals.write(value) : value.toString();
+    }
+
+    /** A percentage means the same as a number and as a string, with or without the percent sign. */
+    private static boolean isPercentages(Parameter<?> parameter, List<?> list) {
+        return ArgumentKeys.isPerBatch(parameter)
+                && list.stream().allMatch(each -> String.valueOf(each).matches("[\\d.]+ ?%?|\\$[\\w{}]+"));
     }
 
     private static Optional<Parameter<?>> parameter(StepSpec spec, String name) {

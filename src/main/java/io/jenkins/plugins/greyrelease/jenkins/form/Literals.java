@@ -1,4 +1,4 @@
-package io.jenkins.plugins.greyrelease.jenkins.step;
+package io.jenkins.plugins.greyrelease.jenkins.form;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

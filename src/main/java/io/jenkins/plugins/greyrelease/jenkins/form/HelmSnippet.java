@@ -1,20 +1,33 @@
-package io.jenkins.plugins.greyrelease.jenkins.step;
+package io.jenkins.plugins.greyrelease.jenkins.form;
 
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /** Works around Jenkins' snippet generator, which writes a map key such as {@code image.tag} without quotes. */
-final class HelmSnippet {
+public final class HelmSnippet {
     private HelmSnippet() {}
 
     /** Returns an equivalent {@code helm} argument in which the paths of chart values are nested maps. */
-    static Object of(Object helm) {
+    public static Object of(Object helm) {
         if (!(helm instanceof Map<?, ?> map)) {
             return helm;
         }
         Map<Object, Object> keys = new LinkedHashMap<>(map);
         keys.replaceAll((key, value) -> value instanceof Map<?, ?> values ? nested(values) : value);
+        return keys;
+    }
+
+    /** Returns equivalent {@code stages} in which each member's {@code helm} is converted by {@link #of}. */
+    public static Object ofStages(Object stages) {
+        if (stages instanceof List<?> list) {
+            return list.stream().map(HelmSnippet::ofStages).toList();
+        }
+        if (!(stages instanceof Map<?, ?> member)) {
+            return stages;
+        }
+        Map<Object, Object> keys = new LinkedHashMap<>(member);
+        keys.computeIfPresent("helm", (key, helm) -> of(helm));
         return keys;
     }
 
