@@ -1,15 +1,18 @@
 package io.jenkins.plugins.greyrelease.jenkins.freestyle;
 
 import io.jenkins.plugins.greyrelease.plan.BadArgumentsException;
+import io.jenkins.plugins.greyrelease.step.release.TextSyntax;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Replaces variables such as {@code ${VERSION}} in arguments. */
 final class VariableExpansion {
     private static final Set<String> WITH_COMMANDS = Set.of("deploy", "gitops");
+    private static final Set<String> TRAFFIC_LISTS = Set.of("weights", "share", "routes");
 
     private VariableExpansion() {}
 
@@ -33,15 +36,69 @@ final class VariableExpansion {
         if (name.equals("deploy") || name.equals("gitops") && count(value, '=') > 0) {
             return value;
         }
+        if (name.equals("stages")) {
+            return stages(TextSyntax.stages(value), expand);
+        }
         Object expanded = expanded(value, expand);
-        if (name.equals("gitops") && count(expanded, '=') > 0
-                || name.equals("helm") && value instanceof CharSequence && count(expanded, ';') > count(value, ';')) {
+        if (addsKey(name, value, expand)) {
             throw new BadArgumentsException(
                     name,
                     List.of(
                             "the value of a variable would add a key. Write the argument as a map, such as [key: '${NAME}']"));
         }
-        return expanded;
+        return name.equals("traffic") || name.equals("routes") ? withSplitLists(name, expanded) : expanded;
+    }
+
+    /** Expands each member like the arguments of a step. Other text stays as it is, because it would become YAML. */
+    private static Object stages(Object value, UnaryOperator<String> expand) {
+        if (value instanceof List<?> list) {
+            return list.stream().map(each -> stages(each, expand)).toList();
+        }
+        if (!(value instanceof Map<?, ?> member)) {
+            return value;
+        }
+        Map<Object, Object> keys = new LinkedHashMap<>(member);
+        keys.replaceAll((key, each) -> argument(String.valueOf(key), each, expand));
+        return keys;
+    }
+
+    /** Whether a variable would add a key to an argument that is written in the text syntax. */
+    private static boolean addsKey(String name, Object value, UnaryOperator<String> expand) {
+        if (!(value instanceof String text)) {
+            return false;
+        }
+        return switch (name) {
+            case "gitops" -> count(expand.apply(text), '=') > 0;
+            case "helm" -> addsPart(text, expand);
+            // If the text has no keys, the job leaves the whole argument to the variable on purpose.
+            case "traffic", "config" -> text.contains("=") && addsPart(text, expand);
+            default -> false;
+        };
+    }
+
+    private static boolean addsPart(String text, UnaryOperator<String> expand) {
+        return count(expand.apply(text), ';') > count(text, ';')
+                || text.contains(";")
+                        && Stream.of(text.split(";"))
+                                .anyMatch(part -> !part.contains("=")
+                                        && expand.apply(part).contains("="));
+    }
+
+    /** Lets one variable stand for several percentages or routes, as it can in the text syntax. */
+    private static Object withSplitLists(Object key, Object value) {
+        if (value instanceof Map<?, ?> map) {
+            Map<Object, Object> keys = new LinkedHashMap<>(map);
+            keys.replaceAll(VariableExpansion::withSplitLists);
+            return keys;
+        }
+        if (!(value instanceof List<?> list) || !TRAFFIC_LISTS.contains(String.valueOf(key))) {
+            return value;
+        }
+        return list.stream()
+                .flatMap(item -> item instanceof String text
+                        ? Stream.of(text.strip().split("[ ,]++(?!%)"))
+                        : Stream.<Object>of(item))
+                .toList();
     }
 
     private static long count(Object value, char character) {

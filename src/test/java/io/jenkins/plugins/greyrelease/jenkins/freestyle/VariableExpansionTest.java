@@ -42,4 +42,44 @@ class VariableExpansionTest {
                         () -> VariableExpansion.of(Map.of(name, value), text -> text.replace("$V", "2; timeout=1s")))
                 .hasMessageContaining("would add a key"));
     }
+
+    @Test
+    void variableCannotAddKeysToTheTextSyntax() {
+        Map<String, Object> texts = Map.of(
+                "traffic", "weights=5 100; $V",
+                "config", "from=conf; $V",
+                "helm", "chart=cart; $V",
+                "stages", List.of(List.of(Map.of("app", "cart", "helm", "chart=cart; $V"))));
+        texts.forEach((name, value) -> assertThatThrownBy(
+                        () -> VariableExpansion.of(Map.of(name, value), text -> text.replace("$V", "mirror=5")))
+                .hasMessageContaining("would add a key"));
+        assertThatThrownBy(() -> VariableExpansion.of(
+                        Map.of("traffic", "weights=$V"), text -> text.replace("$V", "100; mirror=5")))
+                .hasMessageContaining("would add a key");
+    }
+
+    @Test
+    void variableCanStandForTheWholeTrafficArgument() {
+        assertThat(VariableExpansion.of(Map.of("traffic", "$V"), text -> text.replace("$V", "weights=100; mirror=5")))
+                .containsEntry("traffic", "weights=100; mirror=5");
+    }
+
+    @Test
+    void variableCanStandForSeveralPercentages() {
+        Object traffic = Map.of("weights", List.of("$V", 100), "users", Map.of("share", List.of("$V")));
+        assertThat(VariableExpansion.of(Map.of("traffic", traffic), text -> text.replace("$V", "5 %, 20")))
+                .containsEntry(
+                        "traffic",
+                        Map.of("weights", List.of("5 %", "20", 100), "users", Map.of("share", List.of("5 %", "20"))));
+    }
+
+    @Test
+    void variableInStagesDoesNotBecomeYaml() {
+        String value = "2\n    helm: chart";
+        assertThat(VariableExpansion.of(
+                        Map.of("stages", "- - app: cart\n    image: cart:$V"), text -> text.replace("$V", value)))
+                .containsEntry("stages", List.of(List.of(Map.of("app", "cart", "image", "cart:" + value))));
+        assertThat(VariableExpansion.of(Map.of("stages", "$V"), text -> "[[{app: cart}]]"))
+                .containsEntry("stages", "$V");
+    }
 }
