@@ -9,3 +9,11 @@ Object.entries({'traffic/weights': '../batches', 'users/share': '../../batches'}
     }
   });
 });
+
+// Jenkins queues the first validation of every new field. If the user is faster than that queue, the result for the
+// empty field would replace the result for the typed text.
+Behaviour.specify('input[checkUrl*="/checkArgument/"]', 'grey-stale-check', 1000, function (box) {
+  box.addEventListener('change', function () {
+    FormChecker.queue = FormChecker.queue.filter((check) => check.target !== box.targetElement);
+  });
+});
