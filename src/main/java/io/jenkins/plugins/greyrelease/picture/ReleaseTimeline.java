@@ -1,5 +1,8 @@
 package io.jenkins.plugins.greyrelease.picture;
 
+import io.jenkins.plugins.greyrelease.release.GateResult;
+import io.jenkins.plugins.greyrelease.release.ReleaseDiff;
+import io.jenkins.plugins.greyrelease.release.ReleaseOutline;
 import io.jenkins.plugins.greyrelease.release.ReleaseStatus;
 import java.time.Duration;
 import java.time.Instant;
@@ -9,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -19,11 +23,21 @@ import java.util.stream.Stream;
  * @param samples the pod counts over time for each cluster, in order
  * @param marks the events to mark in the charts, in order
  * @param picture the last status of the release; null if no status has been recorded yet
+ * @param outline the versions and batches; empty in timelines that were saved by earlier plugin versions
+ * @param diff the changes of the release
+ * @param gates the results of gates, oldest first
  */
 public record ReleaseTimeline(
-        Instant start, Map<String, List<PodSample>> samples, List<Mark> marks, ReleaseStatus picture) {
+        Instant start,
+        Map<String, List<PodSample>> samples,
+        List<Mark> marks,
+        ReleaseStatus picture,
+        ReleaseOutline outline,
+        ReleaseDiff diff,
+        List<GateResult> gates) {
     private static final int MAX_SAMPLES = 240;
     private static final int MAX_MARKS = 300;
+    private static final int MAX_GATES = 200;
     /**
      * The number of marks at the start of the timeline that are never dropped, because they show how the release
      * started.
@@ -33,6 +47,15 @@ public record ReleaseTimeline(
     public ReleaseTimeline {
         samples = samples == null ? Map.of() : Collections.unmodifiableMap(new LinkedHashMap<>(samples));
         marks = marks == null ? List.of() : List.copyOf(marks);
+        outline = outline == null ? ReleaseOutline.NONE : outline;
+        diff = diff == null ? ReleaseDiff.NONE : diff;
+        gates = gates == null ? List.of() : List.copyOf(gates);
+    }
+
+    /** A timeline with only the data of the charts. */
+    public ReleaseTimeline(
+            Instant start, Map<String, List<PodSample>> samples, List<Mark> marks, ReleaseStatus picture) {
+        this(start, samples, marks, picture, ReleaseOutline.NONE, ReleaseDiff.NONE, List.of());
     }
 
     /** An empty timeline. */
@@ -77,7 +100,37 @@ public record ReleaseTimeline(
         if (updated.size() > MAX_MARKS) {
             updated.subList(FIRST_MARKS, FIRST_MARKS + MAX_MARKS / 3).clear();
         }
-        return new ReleaseTimeline(start, samples, updated, picture);
+        return new ReleaseTimeline(start, samples, updated, picture, outline, diff, gates);
+    }
+
+    /** Returns a copy with a newer outline. */
+    public ReleaseTimeline with(ReleaseOutline now) {
+        ReleaseOutline merged = now.after(outline);
+        return merged.equals(outline) ? this : new ReleaseTimeline(start, samples, marks, picture, merged, diff, gates);
+    }
+
+    /** Returns a copy with a newer diff. An empty diff does not replace a known one. */
+    public ReleaseTimeline with(ReleaseDiff now) {
+        return now.equals(diff) || now.equals(ReleaseDiff.NONE)
+                ? this
+                : new ReleaseTimeline(start, samples, marks, picture, outline, now, gates);
+    }
+
+    /** Adds the result of a gate. The result replaces the gate's intermediate measurements. */
+    public ReleaseTimeline with(GateResult result) {
+        List<GateResult> updated = new ArrayList<>(gates);
+        int index = IntStream.range(0, gates.size())
+                .filter(i -> gates.get(i).state() == GateResult.State.MEASURING
+                        && gates.get(i).gate().equals(result.gate()))
+                .findFirst()
+                .orElse(-1);
+        if (index < 0) {
+            updated.add(result);
+        } else {
+            updated.set(index, result);
+        }
+        List<GateResult> newest = updated.subList(Math.max(0, updated.size() - MAX_GATES), updated.size());
+        return new ReleaseTimeline(start, samples, marks, picture, outline, diff, newest);
     }
 
     /**
@@ -102,14 +155,14 @@ public record ReleaseTimeline(
     /** Returns a copy with a newer status. No samples are added. */
     public ReleaseTimeline with(ReleaseStatus now) {
         ReleaseStatus complete = complete(now);
-        return complete.equals(picture) ? this : new ReleaseTimeline(start, samples, marks, complete);
+        return complete.equals(picture)
+                ? this
+                : new ReleaseTimeline(start, samples, marks, complete, outline, diff, gates);
     }
 
     /** Returns a copy with a newer status. A sample is added for each cluster whose numbers have changed. */
     public ReleaseTimeline with(ReleaseStatus now, Duration at) {
-        if (now.equals(picture) && !samples.isEmpty()) {
-            return this;
-        }
+
         Map<String, List<PodSample>> updated = new LinkedHashMap<>(samples);
         for (ReleaseStatus.ClusterStatus cluster : now.clusters()) {
             PodSample sample = new PodSample(
@@ -121,13 +174,15 @@ public record ReleaseTimeline(
                     cluster.oldReady(),
                     cluster.newReady(),
                     cluster.desired(),
-                    cluster.routed());
+                    cluster.routed() == null ? outline.routed(cluster.cluster()).orElse(null) : cluster.routed());
             List<PodSample> before = samplesOf(cluster.cluster());
             if (before.isEmpty() || !sample.sameNumbersAs(before.get(before.size() - 1))) {
                 updated.put(cluster.cluster(), added(before, sample));
             }
         }
-        return new ReleaseTimeline(start, updated, marks, now);
+        return now.equals(picture) && updated.equals(samples)
+                ? this
+                : new ReleaseTimeline(start, updated, marks, now, outline, diff, gates);
     }
 
     /** Appends a sample. If the last sample has the same time, the new sample replaces it. */

@@ -1,14 +1,19 @@
 package io.jenkins.plugins.greyrelease.picture;
 
+import io.jenkins.plugins.greyrelease.release.CheckNotes;
 import io.jenkins.plugins.greyrelease.release.ForwardingHooks;
+import io.jenkins.plugins.greyrelease.release.GateResult;
 import io.jenkins.plugins.greyrelease.release.Release;
+import io.jenkins.plugins.greyrelease.release.ReleaseDiff;
 import io.jenkins.plugins.greyrelease.release.ReleaseEvent;
 import io.jenkins.plugins.greyrelease.release.ReleaseHooks;
+import io.jenkins.plugins.greyrelease.release.ReleaseOutline;
 import io.jenkins.plugins.greyrelease.release.ReleaseStatus;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 
 /**
@@ -90,6 +95,30 @@ public final class TimelineRecorder {
                 super.changed();
                 scheduleSample();
             }
+
+            @Override
+            public CheckNotes notes() {
+                return reporting(super.notes());
+            }
+        };
+    }
+
+    private CheckNotes reporting(CheckNotes notes) {
+        return new CheckNotes() {
+            @Override
+            public Optional<String> get(String name) {
+                return notes.get(name);
+            }
+
+            @Override
+            public CompletableFuture<Void> put(String name, String text) {
+                return notes.put(name, text);
+            }
+
+            @Override
+            public void report(GateResult result) {
+                change(now -> now.with(result));
+            }
         };
     }
 
@@ -131,7 +160,10 @@ public final class TimelineRecorder {
         ReleaseStatus status = watched.picture();
         // Pods are counted only after the preflight checks have passed.
         boolean counted = !status.release().isEmpty();
-        change(now -> counted ? now.with(status, now.at(scheduler.now())) : now.with(status));
+        ReleaseOutline outline = watched.outline();
+        // A complete diff is kept, because a resumed release can no longer read everything that it has replaced.
+        ReleaseDiff diff = counted && recording().diff().incomplete() ? ReleaseDiff.of(watched) : ReleaseDiff.NONE;
+        change(now -> counted ? now.with(outline).with(diff).with(status, now.at(scheduler.now())) : now.with(status));
     }
 
     private void change(UnaryOperator<ReleaseTimeline> update) {

@@ -23,4 +23,7 @@ public interface CheckNotes {
 
     /** Completes when the text is stored. */
     CompletableFuture<Void> put(String name, String text);
+
+    /** Shows the measurements of a gate on the release's page, if the release has one. */
+    default void report(GateResult result) {}
 }

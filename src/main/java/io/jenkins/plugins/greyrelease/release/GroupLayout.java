@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -63,6 +64,15 @@ public record GroupLayout(String name, List<List<String>> stages) {
                 .filter(kind -> kind.app(app(member)).equals(member))
                 .findFirst()
                 .orElse(WorkloadKind.DEPLOYMENT);
+    }
+
+    /** Returns the stage of an app, counted from 1; 0 for an app that is not a member. */
+    public int stage(String app) {
+        return IntStream.rangeClosed(1, stages.size())
+                .filter(stage ->
+                        stages.get(stage - 1).stream().map(GroupLayout::app).anyMatch(app::equals))
+                .findFirst()
+                .orElse(0);
     }
 
     public boolean includes(String app) {

@@ -175,6 +175,11 @@ public interface Release {
     /** Returns a status snapshot, or the final one if the release has ended. Thread-safe, never blocks. */
     ReleaseStatus picture();
 
+    /** Returns the versions and batches of each app and cluster. Thread-safe, never blocks. */
+    default ReleaseOutline outline() {
+        return ReleaseOutline.NONE;
+    }
+
     /**
      * Stops running the release immediately, as if the process had died. After this call, the process only reports that
      * it has stopped and gives up its Leases.

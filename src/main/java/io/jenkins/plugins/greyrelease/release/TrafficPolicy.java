@@ -182,6 +182,11 @@ public record TrafficPolicy(
         return share % 10 == 0 ? share / 10 + " %" : share / 10 + "." + share % 10 + " %";
     }
 
+    /** Formats a share given as a fraction from 0 to 1. */
+    public static String fractionAsPercent(double fraction) {
+        return percent((int) Math.round(fraction * ALL));
+    }
+
     /**
      * Describes the options that are set. The text is shown in plans and approval requests. Example:
      * {@code weights 5 %, 100 %; match header X-Canary: yes}.

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.release.cluster;
 
+import edu.umd.cs.findbugs.annotations.CheckForNull;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.jenkins.plugins.greyrelease.deploy.HelmChart;
@@ -367,6 +368,13 @@ public final class ClusterRollout {
     public Double routed() {
         RolloutReconciler current = reconciler;
         return current == null ? null : current.routed();
+    }
+
+    /** Like {@link #routed}, for a Service whose selector a blue-green release switches. Thread-safe. */
+    @CheckForNull
+    public Double switched() {
+        RolloutReconciler current = reconciler;
+        return current == null ? null : current.switched();
     }
 
     /** Returns the human-readable status. Thread-safe. */

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.release.cluster;
 
+import edu.umd.cs.findbugs.annotations.CheckForNull;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.jenkins.plugins.greyrelease.kube.Cluster;
@@ -120,6 +121,13 @@ final class RolloutObserver {
     Double routed() {
         AppSnapshot seen = last;
         return seen == null ? null : seen.routes().share();
+    }
+
+    /** See {@code AppServices.switchedShare}. Thread-safe. */
+    @CheckForNull
+    Double switched() {
+        AppSnapshot seen = last;
+        return seen == null ? null : seen.routes().services().switchedShare();
     }
 
     /** Returns the pod counts of the last snapshot, or empty if there is none yet. */

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.release.cluster;
 
+import edu.umd.cs.findbugs.annotations.CheckForNull;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.jenkins.plugins.greyrelease.kube.Cluster;
 import io.jenkins.plugins.greyrelease.kube.KubeException;
@@ -214,6 +215,12 @@ final class RolloutReconciler {
     /** See {@link AppRoutes#share}. Thread-safe. */
     Double routed() {
         return observer.routed();
+    }
+
+    /** See {@link RolloutObserver#switched}. */
+    @CheckForNull
+    Double switched() {
+        return observer.switched();
     }
 
     /** Whether the release has a journal in this cluster. */

@@ -11,6 +11,7 @@ import io.jenkins.plugins.greyrelease.release.Release.Command;
 import io.jenkins.plugins.greyrelease.release.ReleaseEvent;
 import io.jenkins.plugins.greyrelease.release.ReleaseEvent.Kind;
 import io.jenkins.plugins.greyrelease.release.ReleaseHooks;
+import io.jenkins.plugins.greyrelease.release.ReleaseOutline;
 import io.jenkins.plugins.greyrelease.release.ReleaseResult;
 import io.jenkins.plugins.greyrelease.release.ReleaseResult.Outcome;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
@@ -470,5 +471,12 @@ final class GroupRelease implements Release {
                         Message.of("status.preflight", "preflight: checking all clusters before making any changes"))
                 : GroupReports.status(identity, members);
         return result.isDone() ? StatusReports.ended(now, result.join(), spec.isRollback()) : now;
+    }
+
+    @Override
+    public ReleaseOutline outline() {
+        return new ReleaseOutline(members().stream()
+                .map(each -> each.release().outline(group.layout().stage(each.app())))
+                .toList());
     }
 }

@@ -1,6 +1,7 @@
 package io.jenkins.plugins.greyrelease.release.fleet;
 
 import io.jenkins.plugins.greyrelease.release.ImageChange;
+import io.jenkins.plugins.greyrelease.release.ReleaseDiff;
 import io.jenkins.plugins.greyrelease.release.ReleaseEvent;
 import io.jenkins.plugins.greyrelease.release.preflight.ConfigChanges;
 import io.jenkins.plugins.greyrelease.release.preflight.ImageChanges;
@@ -48,8 +49,7 @@ record GroupSummary(List<GroupMemberRelease> members, Map<String, CompletableFut
     }
 
     List<String> configChanges() {
-        return lines(
-                each -> config.get(each.app()).getNow(List.of("the configuration changes are still being loaded")));
+        return lines(each -> config.get(each.app()).getNow(List.of(ReleaseDiff.LOADING)));
     }
 
     List<String> overloads() {

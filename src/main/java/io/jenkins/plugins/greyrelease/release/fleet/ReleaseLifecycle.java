@@ -7,9 +7,11 @@ import io.jenkins.plugins.greyrelease.release.ImageChange;
 import io.jenkins.plugins.greyrelease.release.Release;
 import io.jenkins.plugins.greyrelease.release.Release.ApprovalNote;
 import io.jenkins.plugins.greyrelease.release.Release.Command;
+import io.jenkins.plugins.greyrelease.release.ReleaseDiff;
 import io.jenkins.plugins.greyrelease.release.ReleaseEvent;
 import io.jenkins.plugins.greyrelease.release.ReleaseEvent.Kind;
 import io.jenkins.plugins.greyrelease.release.ReleaseHooks;
+import io.jenkins.plugins.greyrelease.release.ReleaseOutline;
 import io.jenkins.plugins.greyrelease.release.ReleaseResult;
 import io.jenkins.plugins.greyrelease.release.ReleaseResult.Outcome;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
@@ -204,7 +206,7 @@ final class ReleaseLifecycle implements Release {
 
     @Override
     public List<String> configChanges() {
-        return config.getNow(List.of("the configuration changes are still being loaded"));
+        return config.getNow(List.of(ReleaseDiff.LOADING));
     }
 
     @Override
@@ -285,6 +287,12 @@ final class ReleaseLifecycle implements Release {
                                         "status.preflight",
                                         "preflight: checking all clusters before making any changes")));
         return over ? StatusReports.ended(now, result.join(), spec.isRollback()) : now;
+    }
+
+    @Override
+    public ReleaseOutline outline() {
+        RunningRelease current = running;
+        return current == null ? ReleaseOutline.NONE : new ReleaseOutline(List.of(current.outline(0)));
     }
 
     @Override

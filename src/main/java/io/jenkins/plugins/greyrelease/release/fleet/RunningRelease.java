@@ -4,6 +4,7 @@ import io.jenkins.plugins.greyrelease.release.Release;
 import io.jenkins.plugins.greyrelease.release.Release.Command;
 import io.jenkins.plugins.greyrelease.release.ReleaseEvent.Kind;
 import io.jenkins.plugins.greyrelease.release.ReleaseHooks;
+import io.jenkins.plugins.greyrelease.release.ReleaseOutline;
 import io.jenkins.plugins.greyrelease.release.ReleaseResult;
 import io.jenkins.plugins.greyrelease.release.ReleaseResult.Outcome;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
@@ -145,6 +146,11 @@ final class RunningRelease {
     /** The release's state for pages and commands. Thread-safe. */
     ReleaseStatus statusSnapshot() {
         return StatusReports.of(release, tracker, rollouts);
+    }
+
+    /** The versions and batches for pages. Thread-safe. */
+    ReleaseOutline.Member outline(int stage) {
+        return new OutlineReports(tracker.state(), rollouts).member(statusSnapshot(), stage);
     }
 
     /** See {@link FleetTracker#reason}. */

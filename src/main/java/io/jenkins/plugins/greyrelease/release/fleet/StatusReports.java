@@ -15,6 +15,7 @@ import io.jenkins.plugins.greyrelease.release.decide.RolloutProgress.Stage;
 import io.jenkins.plugins.greyrelease.release.snapshot.PodCounts;
 import io.jenkins.plugins.greyrelease.release.state.PlanBinding;
 import io.jenkins.plugins.greyrelease.runtime.Message;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -154,7 +155,15 @@ final class StatusReports {
                 .filter(wave -> wave.targets().stream().anyMatch(target -> hasStarted(state, target.cluster())))
                 .map(wave -> wave(state, wave))
                 .toList();
-        return waves.isEmpty() ? Message.of("status.in-progress", "in progress") : Message.list(waves);
+        List<Message> parts = new ArrayList<>(waves);
+        List<String> holding = OutlineReports.holding(state);
+        if (!holding.isEmpty()) {
+            parts.add(Message.of(
+                    "status.holding",
+                    "monitoring the new version in {0} before the old version is removed",
+                    String.join(", ", holding)));
+        }
+        return parts.isEmpty() ? Message.of("status.in-progress", "in progress") : Message.list(parts);
     }
 
     private static boolean hasStarted(FleetState state, String cluster) {

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.release.traffic;
 
+import edu.umd.cs.findbugs.annotations.CheckForNull;
 import io.fabric8.kubernetes.api.model.Service;
 import java.util.List;
 import java.util.Map;
@@ -82,6 +83,16 @@ public record AppServices(
         return ServicePins.isMarked(service, release)
                 || ServicePins.hash(service).isPresent()
                         && origins().contains(service.getMetadata().getName());
+    }
+
+    /** Returns 1 if a switched Service selects the new version, 0 if it selects the old one, and null if unknown. */
+    @CheckForNull
+    public Double switchedShare() {
+        return pinned().stream()
+                .flatMap(own -> generated(own, Track.CANARY).stream()
+                        .map(canary -> ServicePins.hash(canary).equals(ServicePins.hash(own)) ? 1.0 : 0.0))
+                .findFirst()
+                .orElse(null);
     }
 
     /** The template hashes of the app's pods that are ready endpoints of this Service. */

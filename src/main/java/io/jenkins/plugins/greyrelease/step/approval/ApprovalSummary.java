@@ -6,6 +6,7 @@ import io.jenkins.plugins.greyrelease.release.ReleaseEvent;
 import io.jenkins.plugins.greyrelease.release.ReleaseEvent.Kind;
 import io.jenkins.plugins.greyrelease.release.ReleaseStatus.ClusterPhase;
 import io.jenkins.plugins.greyrelease.release.ReleaseStatus.ClusterStatus;
+import io.jenkins.plugins.greyrelease.release.TrafficPolicy;
 import io.jenkins.plugins.greyrelease.runtime.Durations;
 import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.time.Duration;
@@ -32,6 +33,22 @@ public final class ApprovalSummary {
     private static final int MAX_WARNINGS = 3;
     private static final int MAX_LINE_LENGTH = 200;
     private static final Set<ClusterPhase> ACTIVE_PARTS = EnumSet.of(ClusterPhase.UNDER_WAY, ClusterPhase.GOING_BACK);
+
+    private static final Set<String> IN_OVERVIEW = Stream.of(
+                    "cluster",
+                    "share",
+                    "more-clusters",
+                    "batch",
+                    "batch-elsewhere",
+                    "took",
+                    "last-check",
+                    "changes",
+                    "config",
+                    "patched",
+                    "objects",
+                    "release-page")
+            .map(name -> "briefing." + name)
+            .collect(Collectors.toUnmodifiableSet());
 
     private ApprovalSummary() {}
 
@@ -81,6 +98,22 @@ public final class ApprovalSummary {
     }
 
     /**
+     * Returns the lines that the pages do not show in their overview of the release, such as warnings and commits.
+     */
+    public static List<Message> remarks(List<Message> summary) {
+        List<Message> remarks = new ArrayList<>();
+        boolean isKept = true;
+        for (Message line : summary) {
+            // An indented line belongs to the title above it.
+            isKept = line.code().equals("briefing.indented") ? isKept : !IN_OVERVIEW.contains(line.code());
+            if (isKept) {
+                remarks.add(line);
+            }
+        }
+        return remarks;
+    }
+
+    /**
      * Describes the progress of each cluster. In a large fleet, the clusters of the batch that needs approval are
      * listed first, then paused clusters, then clusters that are being updated or rolled back.
      */
@@ -127,6 +160,17 @@ public final class ApprovalSummary {
     }
 
     private static Message progressLine(ClusterStatus cluster) {
+        Message pods = podsLine(cluster);
+        return cluster.routed() == null
+                ? pods
+                : Message.of(
+                        "briefing.share",
+                        "{0}; the new version gets {1} of the requests",
+                        pods,
+                        TrafficPolicy.fractionAsPercent(cluster.routed()));
+    }
+
+    private static Message podsLine(ClusterStatus cluster) {
         return Message.of(
                 "briefing.cluster",
                 "{0}: batch {1}/{2}, {3} of {4} pods updated and ready; {5}",

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.step.gate;
 
+import io.jenkins.plugins.greyrelease.release.GateResult;
 import io.jenkins.plugins.greyrelease.runtime.HasAdvice;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
@@ -40,6 +41,15 @@ record GateVerdict(String name, GateEnd action, String reason, String advice) {
     /** Returns the full message: the reason, the measurements and the advice. */
     String describe(String measurements) {
         return HasAdvice.join(reason + " (" + measurements + ")", advice);
+    }
+
+    /** The verdict as the release's page shows it. */
+    GateResult.State state() {
+        return switch (name) {
+            case "good" -> GateResult.State.PASSED;
+            case "worse" -> GateResult.State.FAILED;
+            default -> GateResult.State.INCONCLUSIVE;
+        };
     }
 
     boolean isMisconfigured() {

@@ -35,6 +35,7 @@ final class GateWatch {
     private volatile GateProgress progress;
     private Duration started = Duration.ZERO;
     private Scheduler.Timer timer;
+    private Runnable onReading = () -> {};
 
     /** Supplies the metrics for one type of gate. */
     interface Source {
@@ -75,6 +76,13 @@ final class GateWatch {
         this.scheduler = scheduler;
         this.log = log;
         this.progress = GateProgress.start(settings, source.worse().size(), mixed ? 2 : 1);
+    }
+
+    /** Like {@link #start()}, and calls the listener before the first poll and after each reading. */
+    CompletableFuture<GateVerdict> start(Runnable listener) {
+        onReading = listener;
+        listener.run();
+        return start();
     }
 
     CompletableFuture<GateVerdict> start() {
@@ -124,6 +132,7 @@ final class GateWatch {
         call(source::read, (readings, failure) -> {
             if (failure == null) {
                 update(progress.after(at, readings));
+                onReading.run();
             } else if (!retries(failure)) {
                 return;
             }

@@ -6,6 +6,7 @@ import io.jenkins.plugins.greyrelease.metric.VersionCounts;
 import io.jenkins.plugins.greyrelease.metric.VersionLogs;
 import io.jenkins.plugins.greyrelease.runtime.CountText;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -82,5 +83,16 @@ record LogCounts(List<VersionLogs> clusterLogs, BatchTraffic traffic, GateEnd on
         return read == 0
                 ? "no logs read"
                 : String.format(Locale.ROOT, "%.1f matches per minute per pod", 60.0 * seconds / read);
+    }
+
+    /** Describes one version's logs for the release's page. */
+    static Message figure(long matches, long seconds, long restarts) {
+        return seconds == 0 && restarts == 0
+                ? Message.NONE
+                : Message.of(
+                        "gate.log-rate",
+                        "{0} matches per minute per pod, restarts: {1}",
+                        String.format(Locale.ROOT, "%.1f", 60.0 * matches / Math.max(1, seconds)),
+                        restarts);
     }
 }

@@ -7,7 +7,9 @@ import io.jenkins.plugins.greyrelease.kube.Selector;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
 import io.jenkins.plugins.greyrelease.metric.VersionCounts;
 import io.jenkins.plugins.greyrelease.metric.VersionLogs;
+import io.jenkins.plugins.greyrelease.release.GateResult;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import io.jenkins.plugins.greyrelease.step.AbstractTask;
 import io.jenkins.plugins.greyrelease.step.EnclosingBatch;
 import io.jenkins.plugins.greyrelease.step.RefusedException;
@@ -29,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
 final class LogGateRun extends AbstractTask {
     private final LogGateArgs args;
     private final TaskRunner.Rules rules;
+    private final GateReporter reporter;
     private List<VersionLogs> clusterLogs = List.of();
     private volatile GateWatch watch;
 
@@ -36,6 +39,7 @@ final class LogGateRun extends AbstractTask {
         super(host);
         this.args = args;
         this.rules = rules;
+        this.reporter = new GateReporter(host, "logGate", Message.of("gate.logs", "errors in the logs"));
     }
 
     @Override
@@ -111,13 +115,23 @@ final class LogGateRun extends AbstractTask {
                 traffic.isMixed(),
                 host.scheduler(),
                 line -> host.log("logGate: " + line));
-        watch.start().thenAccept(verdict -> {
+        watch.start(() -> report(watch.sums())).thenAccept(verdict -> {
             clusterLogs.forEach(VersionLogs::close);
             traffic.store(watch.baselines()).thenRun(() -> end(verdict, watch.compared()));
         });
     }
 
+    private void report(List<VersionCounts> sums) {
+        VersionCounts lines = sums.get(0);
+        VersionCounts restarts = sums.get(1);
+        reporter.measured(
+                LogCounts.figure(lines.canaryBad(), lines.canary(), restarts.canaryBad()),
+                LogCounts.figure(lines.stableBad(), lines.stable(), restarts.stableBad()));
+    }
+
     private void end(GateVerdict verdict, List<VersionCounts> sums) {
+        report(sums);
+        reporter.ended(verdict);
         Map<String, String> counted = new TreeMap<>();
         counted.put("canaryMatches", Long.toString(sums.get(0).canaryBad()));
         counted.put("canaryRestarts", Long.toString(sums.get(1).canaryBad()));
@@ -131,6 +145,7 @@ final class LogGateRun extends AbstractTask {
         host.scheduler().execute(() -> {
             if (watch != null) {
                 watch.stop();
+                reporter.ended(GateResult.State.STOPPED, "");
             }
             clusterLogs.forEach(VersionLogs::close);
         });

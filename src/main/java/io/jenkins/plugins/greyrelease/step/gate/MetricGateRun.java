@@ -3,9 +3,13 @@ package io.jenkins.plugins.greyrelease.step.gate;
 import io.jenkins.plugins.greyrelease.kube.fleet.ClusterSpec;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
 import io.jenkins.plugins.greyrelease.metric.ClusterPods;
+import io.jenkins.plugins.greyrelease.metric.CountedRequests;
 import io.jenkins.plugins.greyrelease.metric.MetricServers;
 import io.jenkins.plugins.greyrelease.metric.VersionCounts;
 import io.jenkins.plugins.greyrelease.metric.VersionMetrics;
+import io.jenkins.plugins.greyrelease.release.GateResult;
+import io.jenkins.plugins.greyrelease.runtime.Durations;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import io.jenkins.plugins.greyrelease.step.AbstractTask;
 import io.jenkins.plugins.greyrelease.step.EnclosingBatch;
 import io.jenkins.plugins.greyrelease.step.ExternalServices;
@@ -28,12 +32,23 @@ import java.util.concurrent.CompletableFuture;
 final class MetricGateRun extends AbstractTask {
     private final MetricGateArgs args;
     private final TaskRunner.Rules rules;
+    private final GateReporter reporter;
     private volatile GateWatch watch;
 
     MetricGateRun(StepEnvironment host, MetricGateArgs args, TaskRunner.Rules rules) {
         super(host);
         this.rules = rules;
         this.args = args;
+        this.reporter = new GateReporter(host, "metricGate", subject(args.requests()));
+    }
+
+    private static Message subject(CountedRequests requests) {
+        if (requests.own().isPresent()) {
+            return Message.of("gate.custom", "custom metric");
+        }
+        return requests.slowerThan()
+                .map(limit -> Message.of("gate.latency", "responses slower than {0}", Durations.shown(limit)))
+                .orElse(Message.of("gate.errors", "server errors"));
     }
 
     @Override
@@ -89,8 +104,9 @@ final class MetricGateRun extends AbstractTask {
                 traffic.isMixed(),
                 host.scheduler(),
                 line -> host.log("metricGate: " + line));
-        watch.start().thenAccept(verdict -> traffic.store(verdict.isMisconfigured() ? List.of() : watch.baselines())
-                .thenRun(() -> end(verdict, watch.compared().get(0))));
+        watch.start(() -> report(watch.sums().get(0)))
+                .thenAccept(verdict -> traffic.store(verdict.isMisconfigured() ? List.of() : watch.baselines())
+                        .thenRun(() -> end(verdict, watch.compared().get(0))));
     }
 
     private VersionMetrics metrics(MetricScopes scopes, EnclosingBatch batch, BatchVersions versions) {
@@ -108,7 +124,15 @@ final class MetricGateRun extends AbstractTask {
                 listed);
     }
 
+    private void report(VersionCounts sum) {
+        reporter.measured(
+                RequestCounts.figure(sum.canaryBad(), sum.canary()),
+                RequestCounts.figure(sum.stableBad(), sum.stable()));
+    }
+
     private void end(GateVerdict verdict, VersionCounts sum) {
+        report(sum);
+        reporter.ended(verdict);
         Map<String, String> counted = new TreeMap<>();
         counted.put("canaryRequests", Long.toString(sum.canary()));
         counted.put("canaryBad", Long.toString(sum.canaryBad()));
@@ -121,6 +145,7 @@ final class MetricGateRun extends AbstractTask {
     public void stop(String by) {
         if (watch != null) {
             watch.stop();
+            reporter.ended(GateResult.State.STOPPED, "");
         }
         finish(Status.ABORTED, "stopped by " + by);
     }

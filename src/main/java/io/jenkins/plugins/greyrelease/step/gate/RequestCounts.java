@@ -7,6 +7,7 @@ import io.jenkins.plugins.greyrelease.metric.PodCount;
 import io.jenkins.plugins.greyrelease.metric.VersionCounts;
 import io.jenkins.plugins.greyrelease.metric.VersionMetrics;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import io.jenkins.plugins.greyrelease.step.gate.GateProgress.Reading;
 import java.time.Instant;
 import java.util.HashMap;
@@ -119,5 +120,17 @@ record RequestCounts(
     private static String rate(long bad, long all) {
         return bad + " of " + all + " requests bad"
                 + (all == 0 ? "" : String.format(Locale.ROOT, ", %.2f %%", 100.0 * bad / all));
+    }
+
+    /** Describes one version's requests for the release's page. */
+    static Message figure(long bad, long all) {
+        return all == 0
+                ? Message.NONE
+                : Message.of(
+                        "gate.requests",
+                        "{0} % ({1} of {2} requests)",
+                        String.format(Locale.ROOT, "%.2f", 100.0 * bad / all),
+                        bad,
+                        all);
     }
 }

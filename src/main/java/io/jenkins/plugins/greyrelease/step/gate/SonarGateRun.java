@@ -1,7 +1,9 @@
 package io.jenkins.plugins.greyrelease.step.gate;
 
 import io.jenkins.plugins.greyrelease.http.HttpFailure;
+import io.jenkins.plugins.greyrelease.release.GateResult;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import io.jenkins.plugins.greyrelease.sonar.Analysis;
 import io.jenkins.plugins.greyrelease.sonar.GateReport;
 import io.jenkins.plugins.greyrelease.sonar.GateWait;
@@ -106,6 +108,12 @@ final class SonarGateRun extends AbstractTask {
                         : "");
         host.log("sonarGate: quality gate of " + description + " " + found.dashboard());
         String message = "quality gate not passed for " + description + "\n" + found.dashboard();
+        new GateReporter(host, "sonarGate", Message.plain(found.analysis().describe()))
+                .ended(
+                        passed(gate) ? GateResult.State.PASSED : GateResult.State.FAILED,
+                        gate.failed().stream()
+                                .map(QualityGate.Condition::describe)
+                                .collect(Collectors.joining("; ")));
         outcome.complete(new StepOutcome(status(gate), passed(gate) ? "" : message, result(found)));
     }
 

@@ -11,6 +11,7 @@ import io.jenkins.plugins.greyrelease.release.Rig;
 import io.jenkins.plugins.greyrelease.release.TrafficShift;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -38,6 +39,18 @@ class BlueGreenTest {
                 .isEqualTo(1);
         assertThat(shop.get(Kind.SERVICE, "all")).isEqualTo(shared);
         assertThat(shop.state()).isEqualTo(before);
+    }
+
+    @Test
+    void theOutlineReportsTheVersionThatASwitchedServiceSelects() {
+        TrafficRig.Checking checking = shop.untilCheck(TrafficRig.blueGreen());
+        assertThat(checking.release().outline().routed("gd9-a")).contains(0.0);
+
+        checking.verdict().complete(new Verdict.Passed());
+
+        shop.rig.until(() -> checking.release().outline().routed("gd9-a").equals(Optional.of(1.0)));
+        assertThat(shop.logged("all traffic of service/cart to the new version"))
+                .isEqualTo(1);
     }
 
     @Test

@@ -18,6 +18,27 @@ import org.junit.jupiter.api.Test;
 class ApprovalSummaryTest {
 
     @Test
+    void statesTheShareThatRoutesSendToTheNewVersion() {
+        ClusterStatus cluster =
+                new ClusterStatus("gd9-a", 1, 2, 4, 4, 4, 1, 1, ClusterPhase.UNDER_WAY, "ready", false, 0.005, null);
+
+        assertThat(Message.texts(ApprovalSummary.progressLines(List.of(cluster), VoteSubject.NONE)))
+                .singleElement()
+                .asString()
+                .endsWith("the new version gets 0.5 % of the requests");
+    }
+
+    @Test
+    void remarksKeepWarningsAndCommitsButNotTheChanges() {
+        List<Message> kept = new ArrayList<>(List.of(Message.plain("a warning")));
+        kept.addAll(ApprovalSummary.commits(List.of(new ApprovalSummary.Commit("a1", "alice", "Fix the total"))));
+        List<Message> all = new ArrayList<>(ApprovalSummary.changes(List.of(Message.plain("image: 1 → 2"))));
+        all.addAll(kept);
+
+        assertThat(ApprovalSummary.remarks(all)).isEqualTo(kept);
+    }
+
+    @Test
     void summaryListsPodTemplateChanges() {
         assertThat(Message.texts(ApprovalSummary.changes(List.of()))).isEmpty();
         assertThat(Message.texts(ApprovalSummary.changes(Message.plain(List.of("spec.containers.cart.image: 1 → 2")))))

@@ -11,8 +11,12 @@ import io.jenkins.plugins.greyrelease.http.ServiceLogin;
 import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
 import io.jenkins.plugins.greyrelease.metric.MetricServers;
 import io.jenkins.plugins.greyrelease.metric.PrometheusSource;
+import io.jenkins.plugins.greyrelease.picture.TimelineRecorder;
 import io.jenkins.plugins.greyrelease.release.CheckNotes;
+import io.jenkins.plugins.greyrelease.release.GateResult;
 import io.jenkins.plugins.greyrelease.release.Release;
+import io.jenkins.plugins.greyrelease.release.Releases.IfBusy;
+import io.jenkins.plugins.greyrelease.release.Rig;
 import io.jenkins.plugins.greyrelease.simulator.VirtualTime;
 import io.jenkins.plugins.greyrelease.simulator.service.FakeMetricServers;
 import io.jenkins.plugins.greyrelease.simulator.service.FakeNetwork;
@@ -93,6 +97,22 @@ class MetricGateRunTest {
                 .containsEntry("verdict", "good")
                 .containsEntry("canaryRequests", "3000")
                 .containsEntry("stableRequests", "6000");
+    }
+
+    @Test
+    void reportsItsMeasurementsAndItsVerdictToTheRelease() {
+        Rig rig = new Rig(1, "gd9-a").app("cart", 2).settled();
+        TimelineRecorder recorder = new TimelineRecorder(time, time.now());
+        host.enclosingRelease = rig.buildEngine(rig.time, rig::port)
+                .start(rig.specs("cart", Rig.rest()).build(), recorder.watching(rig), IfBusy.REFUSE);
+
+        run(Map.of());
+
+        assertThat(recorder.recording().gates()).singleElement().satisfies(result -> {
+            assertThat(result.state()).isEqualTo(GateResult.State.PASSED);
+            assertThat(result.newVersion().text()).isEqualTo("0.00 % (0 of 3000 requests)");
+            assertThat(result.oldVersion().text()).isEqualTo("0.00 % (0 of 6000 requests)");
+        });
     }
 
     @Test
