@@ -117,13 +117,17 @@ public record Approval(
 
     /** Returns the reason why this vote would not count if it were cast now, or empty if it would count. */
     public Optional<String> objection(Vote vote, ApproverDirectory directory) {
-        return outcome.closed()
-                ? Optional.of("the approval is already closed (" + outcome.name() + ")")
-                : isPastDeadline(vote.at())
-                        ? Optional.of(TOO_LATE.text())
-                        : new VoteCounter(rules, ballot, directory)
-                                .objection(vote)
-                                .map(Message::text);
+        return objectionMessage(vote, directory).map(Message::text);
+    }
+
+    /** Like {@link #objection}, as a translatable message. */
+    public Optional<Message> objectionMessage(Vote vote, ApproverDirectory directory) {
+        if (outcome.closed()) {
+            return Optional.of(Message.plain("the approval is already closed (" + outcome.name() + ")"));
+        }
+        return isPastDeadline(vote.at())
+                ? Optional.of(TOO_LATE)
+                : new VoteCounter(rules, ballot, directory).objection(vote);
     }
 
     /**

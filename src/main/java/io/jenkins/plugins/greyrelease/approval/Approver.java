@@ -18,6 +18,11 @@ public record Approver(String text) {
         return text.substring(prefix.length()).strip();
     }
 
+    /** Whether this entry can match only a group. */
+    public boolean isGroup() {
+        return text.startsWith(GROUP);
+    }
+
     /** Whether this entry matches the user, comparing names exactly. */
     public boolean matches(String id, Collection<String> groups) {
         return refersTo(id, groups, String::equals, String::equals);

@@ -7,14 +7,19 @@ import io.jenkins.plugins.greyrelease.approval.Approval;
 import io.jenkins.plugins.greyrelease.approval.ApprovalJson;
 import io.jenkins.plugins.greyrelease.approval.Vote;
 import io.jenkins.plugins.greyrelease.jenkins.config.GreyPermissions;
+import io.jenkins.plugins.greyrelease.jenkins.progress.ReleaseProgress;
 import io.jenkins.plugins.greyrelease.jenkins.reader.Language;
 import io.jenkins.plugins.greyrelease.jenkins.reader.PageReader;
+import io.jenkins.plugins.greyrelease.jenkins.release.ManagedRelease;
 import io.jenkins.plugins.greyrelease.jenkins.release.ReleaseManager;
 import io.jenkins.plugins.greyrelease.jenkins.release.StepTasks;
+import io.jenkins.plugins.greyrelease.picture.ReleaseTimeline;
+import io.jenkins.plugins.greyrelease.release.ReleaseStatus;
 import io.jenkins.plugins.greyrelease.runtime.Message;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +27,7 @@ import java.util.Optional;
 import jenkins.model.Jenkins;
 import jenkins.model.RunAction2;
 import org.kohsuke.stapler.QueryParameter;
+import org.kohsuke.stapler.Stapler;
 import org.kohsuke.stapler.StaplerProxy;
 import org.kohsuke.stapler.StaplerRequest2;
 import org.kohsuke.stapler.StaplerResponse2;
@@ -97,7 +103,7 @@ public class ApprovalsAction implements RunAction2, StaplerProxy {
 
     @Override
     public String getIconFileName() {
-        return run.getParent().hasPermission(GreyPermissions.VIEW) ? "symbol-grey-release plugin-grey-release" : null;
+        return run.getParent().hasPermission(GreyPermissions.VIEW) ? "symbol-grey-approval plugin-grey-release" : null;
     }
 
     @Override
@@ -125,21 +131,58 @@ public class ApprovalsAction implements RunAction2, StaplerProxy {
     }
 
     /** The page's content. */
-    public String markup(StaplerRequest2 request) {
+    public String markup() {
+        return new ApprovalsMarkup(PageReader.current()).page(approvals(), pending(run), this::release);
+    }
+
+    private Optional<ReleaseProgress> release(Approval approval) {
+        for (ManagedRelease managed : ReleaseManager.get().of(run)) {
+            ReleaseTimeline timeline = managed.history().recording();
+            Optional<ReleaseStatus> status = timeline.last()
+                    .filter(last -> approval.ballot().ofRelease()
+                            && last.release().equals(approval.ballot().release()));
+            if (status.isPresent() && managed.outcome().isEmpty()) {
+                return Optional.of(ReleaseProgress.of(
+                        timeline, status.get(), managed.history().now(), true, managed.step()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the approvals that a run is waiting for, as the user of the current request sees them. */
+    public static List<PendingApproval> pending(Run<?, ?> run) {
+        return kept(run).stream()
+                .filter(approval -> !approval.outcome().closed())
+                .flatMap(approval -> OpenApprovals.get().find(run.getExternalizableId(), approval.id()).stream())
+                .filter(open -> !open.run().approval().outcome().closed())
+                .map(open -> pending(run, open))
+                .toList();
+    }
+
+    private static PendingApproval pending(Run<?, ?> run, OpenApprovals.Open open) {
+        Approval approval = open.run().approval();
+        Vote yes = vote(open, true, "yes");
+        List<Message> briefing = new ArrayList<>();
+        approval.extraVoteReason(open.directory()).ifPresent(briefing::add);
+        briefing.addAll(open.run().briefing());
+        return new PendingApproval(
+                approval,
+                briefing,
+                PendingApproval.voters(approval, open.directory()),
+                approval.objectionMessage(yes, open.directory()),
+                voteForm(run),
+                yes.at());
+    }
+
+    private static PendingApproval.Form voteForm(Run<?, ?> run) {
+        StaplerRequest2 request = Stapler.getCurrentRequest2();
         CrumbIssuer issuer = Jenkins.get().getCrumbIssuer();
         // Use the URL that contains this run's number. Approval ids repeat across runs, so a form that posts to a
         // lastBuild URL could approve a newer run.
-        String voteUrl = request.getContextPath() + "/" + StepTasks.path(run) + getUrlName() + "/vote";
-        return new ApprovalsMarkup(PageReader.current(), voteUrl)
-                .page(
-                        approvals(),
-                        approval -> OpenApprovals.get()
-                                .find(run.getExternalizableId(), approval.id())
-                                .filter(open -> objection(open, true, "yes").isEmpty())
-                                .isPresent(),
-                        this::briefing,
-                        issuer == null ? "" : issuer.getCrumbRequestField(),
-                        issuer == null ? "" : issuer.getCrumb(request));
+        return new PendingApproval.Form(
+                request.getContextPath() + "/" + StepTasks.path(run) + "grey-approvals/vote",
+                issuer == null ? "" : issuer.getCrumbRequestField(),
+                issuer == null ? "" : issuer.getCrumb(request));
     }
 
     private List<Message> briefing(Approval approval) {
@@ -213,7 +256,9 @@ public class ApprovalsAction implements RunAction2, StaplerProxy {
                 .run()
                 .vote(vote(open.get(), "yes".equals(vote), trimmedComment))
                 .text();
-        if (request.getHeader("Authorization") != null) {
+        if (Boolean.parseBoolean(request.getParameter(VoteMarkup.BACK_TO_RELEASE))) {
+            response.sendRedirect("../grey-release/");
+        } else if (request.getHeader("Authorization") != null) {
             text(response, HttpServletResponse.SC_OK, noted);
         } else {
             response.sendRedirect(".");

@@ -2,19 +2,17 @@ package io.jenkins.plugins.greyrelease.jenkins.approval;
 
 import static io.jenkins.plugins.greyrelease.runtime.Message.say;
 import static j2html.TagCreator.a;
-import static j2html.TagCreator.button;
 import static j2html.TagCreator.caption;
+import static j2html.TagCreator.details;
 import static j2html.TagCreator.div;
 import static j2html.TagCreator.each;
-import static j2html.TagCreator.form;
 import static j2html.TagCreator.h2;
 import static j2html.TagCreator.iff;
-import static j2html.TagCreator.input;
-import static j2html.TagCreator.label;
 import static j2html.TagCreator.li;
 import static j2html.TagCreator.p;
 import static j2html.TagCreator.section;
 import static j2html.TagCreator.span;
+import static j2html.TagCreator.strong;
 import static j2html.TagCreator.table;
 import static j2html.TagCreator.tbody;
 import static j2html.TagCreator.td;
@@ -27,44 +25,40 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.jenkins.plugins.greyrelease.approval.Approval;
 import io.jenkins.plugins.greyrelease.approval.ApprovalJson;
+import io.jenkins.plugins.greyrelease.approval.ApprovalOutcome;
 import io.jenkins.plugins.greyrelease.approval.RecordedVote;
 import io.jenkins.plugins.greyrelease.approval.Vote;
+import io.jenkins.plugins.greyrelease.jenkins.progress.EvidenceMarkup;
+import io.jenkins.plugins.greyrelease.jenkins.progress.FiguresMarkup;
+import io.jenkins.plugins.greyrelease.jenkins.progress.ReleaseProgress;
 import io.jenkins.plugins.greyrelease.jenkins.reader.PageReader;
 import io.jenkins.plugins.greyrelease.runtime.Json;
 import io.jenkins.plugins.greyrelease.runtime.Message;
+import j2html.TagCreator;
 import j2html.tags.ContainerTag;
 import j2html.tags.DomContent;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** Renders approval records as HTML for one viewer, and as JSON. */
 public final class ApprovalsMarkup {
 
-    private static final Pattern URL_PATTERN = Pattern.compile("https?://[^\\s<>\"]+[^\\s<>\".,;:!?)]");
-
     private final PageReader reader;
-    private final String voteUrl;
 
     /** @param reader the viewer of the page */
     public ApprovalsMarkup(PageReader reader) {
-        this(reader, "vote");
-    }
-
-    /** @param voteUrl the URL to which the page's forms post votes */
-    ApprovalsMarkup(PageReader reader, String voteUrl) {
         this.reader = reader;
-        this.voteUrl = voteUrl;
     }
 
     /** The summary for the build page, with one line for each approval. */
     String summary(List<Approval> approvals, String link) {
         return reader.page(() -> div().withClass("grey-page")
                 .with(
-                        ul().with(each(approvals, approval -> li(span(approval.message())
+                        ul().withClass("grey-list").with(each(approvals, approval -> li(a(approval.message())
+                                        .withHref(link + "#" + approval.id())
                                         .attr("translate", "no"))
                                 .withText(" – ")
                                 .with(span(status(approval))))),
@@ -72,88 +66,74 @@ public final class ApprovalsMarkup {
                 .render());
     }
 
+    /** Renders the summary that voters read before they vote, for embedding in another page. */
+    public String summary(List<Message> briefing) {
+        return reader.page(() -> VoteMarkup.briefing(briefing).render());
+    }
+
     /**
-     * Renders the page.
+     * Renders the page. Open approvals come first, followed by the others, newest first.
      *
-     * @param mayVote whether the viewer may vote on an approval
-     * @param briefing returns the summary that voters read before they vote on an approval
-     * @param crumbField the name of the CSRF crumb field; empty if forms need no crumb
+     * @param approvals all approvals of the run, oldest first
+     * @param releases finds the release that an approval belongs to
      */
     String page(
             List<Approval> approvals,
-            Predicate<Approval> mayVote,
-            Function<Approval, List<Message>> briefing,
-            String crumbField,
-            String crumb) {
-        DomContent crumbInput = iff(
-                !crumbField.isEmpty(),
-                input().withType("hidden").withName(crumbField).withValue(crumb));
+            List<PendingApproval> open,
+            Function<Approval, Optional<ReleaseProgress>> releases) {
+        List<Approval> others = new ArrayList<>(approvals);
+        others.removeIf(each ->
+                open.stream().anyMatch(pending -> pending.approval().id().equals(each.id())));
+        Collections.reverse(others);
         return reader.page(() -> div().withClass("grey-page")
+                .with(each(open, pending -> open(pending, releases.apply(pending.approval()))))
                 .with(each(
-                        approvals,
-                        approval -> one(approval, mayVote.test(approval), briefing.apply(approval), crumbInput)))
+                        others,
+                        approval -> one(
+                                approval,
+                                p(strong(status(approval))).withClass("grey-state grey-words " + tone(approval)))))
                 .with(p(a(say("page.as-json", "View as JSON")).withHref("json")))
                 .render());
     }
 
-    private ContainerTag<?> one(Approval approval, boolean mayVote, List<Message> briefing, DomContent crumbInput) {
+    private DomContent open(PendingApproval pending, Optional<ReleaseProgress> release) {
+        ContainerTag<?> body = div();
+        release.ifPresent(progress -> body.with(new FiguresMarkup(progress).tiles(reader)));
+        body.with(new VoteMarkup(pending).onApprovalPage(release.isPresent()));
+        release.ifPresent(progress -> body.with(EvidenceMarkup.of(progress)));
+        return one(pending.approval(), body);
+    }
+
+    private DomContent one(Approval approval, DomContent body) {
         return section()
                 .withId(approval.id())
                 .withClass("grey-release")
                 .with(
-                        h2(approval.message()).attr("translate", "no"),
-                        p(status(approval)).withClass("grey-words"),
+                        h2(approval.message()).withClass("grey-words").attr("translate", "no"),
                         iff(
                                 approval.ballot().ofRelease(),
-                                p(approval.ballot().message().shown()).withClass("grey-muted")),
-                        iff(!briefing.isEmpty(), briefing(briefing)),
-                        iff(mayVote && !approval.outcome().closed(), ballot(approval, crumbInput)),
+                                p(
+                                                span(approval.ballot().message().shown() + " – "),
+                                                a(say("page.release-page", "Charts and events"))
+                                                        .withHref("../grey-release/"))
+                                        .withClass("grey-muted grey-words")),
+                        body,
                         iff(!approval.casts().isEmpty(), votes(approval)),
-                        ul().withClass("grey-notes").with(each(approval.notes(), note -> li(reader.moment(note.at()))
-                                .withText(" " + note.message().shown()))));
+                        iff(!approval.notes().isEmpty(), history(approval)));
     }
 
-    /** Renders the summary that voters read before they vote, for embedding in another page. */
-    public String summary(List<Message> briefing) {
-        return reader.page(() -> briefing(briefing).render());
+    private DomContent history(Approval approval) {
+        return details(
+                TagCreator.summary(say("page.approval-history", "History")),
+                ul().withClass("grey-notes").with(each(approval.notes(), note -> li(reader.moment(note.at()))
+                        .withText(" " + note.message().shown()))));
     }
 
-    /** Renders the URLs in the text as links. */
-    private static ContainerTag<?> briefing(List<Message> lines) {
-        String text = lines.stream().map(Message::shown).collect(Collectors.joining("\n"));
-        ContainerTag<?> all = div().withClass("grey-briefing");
-        Matcher url = URL_PATTERN.matcher(text);
-        int from = 0;
-        while (url.find()) {
-            all.withText(text.substring(from, url.start()));
-            all.with(a(url.group()).withHref(url.group()).withRel("noopener noreferrer"));
-            from = url.end();
+    private static String tone(Approval approval) {
+        if (approval.outcome() instanceof ApprovalOutcome.Approved) {
+            return "tone-good";
         }
-        return all.withText(text.substring(from));
-    }
-
-    private ContainerTag<?> ballot(Approval approval, DomContent crumbInput) {
-        return form().withMethod("post")
-                .withAction(voteUrl)
-                .withClass("grey-controls")
-                .with(
-                        crumbInput,
-                        input().withType("hidden").withName("approval").withValue(approval.id()),
-                        label(say("page.comment", "Comment"))
-                                .with(input().withType("text")
-                                        .withName("comment")
-                                        .withMaxlength(String.valueOf(Vote.MAX_COMMENT_LENGTH))
-                                        .withClass("jenkins-input")),
-                        button(say("page.approve", "Approve"))
-                                .withType("submit")
-                                .withName("vote")
-                                .withValue("yes")
-                                .withClass("jenkins-button jenkins-button--primary"),
-                        button(say("page.reject", "Reject"))
-                                .withType("submit")
-                                .withName("vote")
-                                .withValue("no")
-                                .withClass("jenkins-button jenkins-!-destructive-color"));
+        return approval.outcome() instanceof ApprovalOutcome.Rejected ? "tone-bad" : "tone-warn";
     }
 
     private ContainerTag<?> votes(Approval approval) {

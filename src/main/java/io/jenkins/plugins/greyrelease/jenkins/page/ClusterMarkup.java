@@ -22,6 +22,7 @@ import io.jenkins.plugins.greyrelease.picture.Mark;
 import io.jenkins.plugins.greyrelease.picture.PodSample;
 import io.jenkins.plugins.greyrelease.picture.Svg;
 import io.jenkins.plugins.greyrelease.picture.TimeAxis;
+import io.jenkins.plugins.greyrelease.release.ReleaseStatus.ClusterPhase;
 import io.jenkins.plugins.greyrelease.release.ReleaseStatus.ClusterStatus;
 import j2html.tags.ContainerTag;
 import j2html.tags.DomContent;
@@ -170,6 +171,7 @@ final class ClusterMarkup {
 
     private List<DomContent> charts() {
         List<ClusterStatus> withSamples = view.picture().clusters().stream()
+                .filter(cluster -> cluster.part() != ClusterPhase.NOT_BEGUN)
                 .filter(cluster -> !view.timeline().samplesOf(cluster.cluster()).isEmpty())
                 .toList();
         if (withSamples.isEmpty()) {

@@ -14,7 +14,10 @@ import static j2html.TagCreator.tr;
 
 import io.jenkins.plugins.greyrelease.picture.Mark;
 import io.jenkins.plugins.greyrelease.picture.MarkLanes;
+import io.jenkins.plugins.greyrelease.picture.PodSample;
+import io.jenkins.plugins.greyrelease.release.TrafficPolicy;
 import io.jenkins.plugins.greyrelease.runtime.Durations;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import j2html.TagCreator;
 import j2html.tags.ContainerTag;
 import j2html.tags.DomContent;
@@ -23,6 +26,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 
@@ -43,6 +47,8 @@ final class EventMarkup {
 
     DomContent content() {
         List<Mark> marks = new ArrayList<>(view.timeline().marks());
+        marks.addAll(shareChanges());
+        marks.sort(Comparator.comparing(Mark::at));
         Collections.reverse(marks);
         int newest = Math.min(MAX_EXPANDED_EVENTS, marks.size());
         return iff(
@@ -63,6 +69,25 @@ final class EventMarkup {
                                                         "Older events ({0})",
                                                         marks.size() - newest)),
                                                 table(marks.subList(newest, marks.size()))))));
+    }
+
+    /** Derives an event from each change of the share that routes send to the new version. */
+    private List<Mark> shareChanges() {
+        List<Mark> changes = new ArrayList<>();
+        for (List<PodSample> samples : view.timeline().samples().values()) {
+            Double before = 0.0;
+            for (PodSample sample : samples) {
+                if (sample.routed() != null && !sample.routed().equals(before)) {
+                    before = sample.routed();
+                    Message text = Message.of(
+                            "event.share",
+                            "the new version gets {0} of the requests",
+                            TrafficPolicy.fractionAsPercent(before));
+                    changes.add(new Mark(sample.at(), sample.cluster(), Mark.Kind.NOTE, text.text(), text));
+                }
+            }
+        }
+        return changes;
     }
 
     private ContainerTag<?> table(List<Mark> marks) {
@@ -94,6 +119,7 @@ final class EventMarkup {
                         mark.cluster() == null
                                 ? td(say("page.all-clusters", "all"))
                                 : td(mark.cluster()).attr("translate", "no"),
-                        td(MarkLanes.badge(mark)).withText(" " + mark.describe()));
+                        td(MarkLanes.badge(mark).withTitle(mark.kind().title()))
+                                .withText(" " + mark.message().shown()));
     }
 }

@@ -15,11 +15,15 @@ import static j2html.TagCreator.ul;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.jenkins.plugins.greyrelease.jenkins.approval.PendingApproval;
+import io.jenkins.plugins.greyrelease.jenkins.approval.VoteMarkup;
 import io.jenkins.plugins.greyrelease.manifest.ManifestJson;
 import io.jenkins.plugins.greyrelease.picture.Svg;
+import io.jenkins.plugins.greyrelease.release.ReleaseStatus;
 import io.jenkins.plugins.greyrelease.runtime.Hashes;
 import io.jenkins.plugins.greyrelease.runtime.Message;
 import j2html.tags.ContainerTag;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,23 +33,46 @@ import java.util.TreeMap;
  * A snapshot of a release page's content. The snapshot can be rendered as HTML, or as JSON for the page's script and
  * API clients.
  *
- * @param releases the releases, in display order
+ * @param releases the releases, oldest first
  * @param questions links to the input steps that are waiting for a user
  * @param elsewhere links to running releases that are shown on other pages
  * @param moreExpected whether further releases might still start
  * @param emptyText the text to show if there is no release
+ * @param input what the page asks the user
  */
 record PageBody(
         List<ReleaseView> releases,
         List<PageLink> questions,
         List<PageLink> elsewhere,
         boolean moreExpected,
-        Message emptyText) {
+        Message emptyText,
+        Input input) {
 
     PageBody {
         releases = List.copyOf(releases);
         questions = List.copyOf(questions);
         elsewhere = List.copyOf(elsewhere);
+    }
+
+    /** A page without approvals. */
+    PageBody(
+            List<ReleaseView> releases,
+            List<PageLink> questions,
+            List<PageLink> elsewhere,
+            boolean moreExpected,
+            Message emptyText) {
+        this(releases, questions, elsewhere, moreExpected, emptyText, new Input(List.of(), questions));
+    }
+
+    /**
+     * @param approvals the open approvals, on which users vote in the page
+     * @param others the questions that do not belong to these approvals
+     */
+    record Input(List<PendingApproval> approvals, List<PageLink> others) {
+        Input {
+            approvals = List.copyOf(approvals);
+            others = List.copyOf(others);
+        }
     }
 
     /** Whether further changes to the content are possible. */
@@ -115,13 +142,15 @@ record PageBody(
         return div().withId("grey-content")
                 .with(
                         iff(
-                                !questions.isEmpty(),
+                                !input.others().isEmpty(),
                                 list(
                                         "grey-questions",
                                         say("page.waiting-for-an-answer", "Waiting for input"),
-                                        questions)),
+                                        input.others())),
+                        div().withId("grey-approvals")
+                                .with(each(unattached(), pending -> new VoteMarkup(pending).onReleasePage())),
                         iff(releases.isEmpty(), p(emptyText.shown()).withClass("grey-muted")))
-                .with(each(releases, release -> ReleaseMarkup.of(release, viewer)))
+                .with(each(byUrgency(), release -> ReleaseMarkup.of(release, viewer, approvalsOf(release))))
                 .with(iff(
                         !elsewhere.isEmpty(),
                         list(
@@ -130,6 +159,34 @@ record PageBody(
                                         "page.under-way-in-their-runs",
                                         "Other releases in progress (their builds are still running)"),
                                 elsewhere)));
+    }
+
+    /** Returns the releases that need a user first and the ended ones last, each newest first. */
+    private List<ReleaseView> byUrgency() {
+        return releases.stream()
+                .sorted(Comparator.comparing((ReleaseView release) -> !needsUser(release))
+                        .thenComparing(release -> !release.live())
+                        .thenComparing(ReleaseView::startedAt, Comparator.reverseOrder()))
+                .toList();
+    }
+
+    private boolean needsUser(ReleaseView release) {
+        return release.stuck()
+                || release.phase() == ReleaseStatus.Phase.PAUSED
+                || !release.openClusters().isEmpty()
+                || !approvalsOf(release).isEmpty();
+    }
+
+    private List<PendingApproval> approvalsOf(ReleaseView release) {
+        return input.approvals().stream()
+                .filter(pending -> release.awaits(pending.approval()))
+                .toList();
+    }
+
+    private List<PendingApproval> unattached() {
+        return input.approvals().stream()
+                .filter(pending -> releases.stream().noneMatch(release -> release.awaits(pending.approval())))
+                .toList();
     }
 
     private static ContainerTag<?> list(String id, String title, List<PageLink> links) {

@@ -3,6 +3,7 @@ package io.jenkins.plugins.greyrelease.jenkins.page;
 import hudson.model.Run;
 import io.jenkins.plugins.greyrelease.jenkins.reader.Language;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -16,6 +17,11 @@ final class PendingInputs {
 
     /** Returns the run's pending inputs, including those from other plugins. */
     static List<PageLink> of(Run<?, ?> run) {
+        return except(run, Set.of());
+    }
+
+    /** Like {@link #of}, without the inputs that have these IDs. */
+    static List<PageLink> except(Run<?, ?> run, Set<String> ids) {
         InputAction inputs = run.getAction(InputAction.class);
         // After a hard kill, a run sometimes still lists input steps, but they can no longer be answered.
         if (inputs == null || !run.isBuilding()) {
@@ -23,6 +29,7 @@ final class PendingInputs {
         }
         try {
             return inputs.getExecutions().stream()
+                    .filter(each -> !ids.contains(each.getId()))
                     .map(each -> new PageLink(
                             each.getInput().getMessage(),
                             Language.current().say("status.answer", "Respond"),

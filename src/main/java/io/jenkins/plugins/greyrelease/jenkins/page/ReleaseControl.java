@@ -64,7 +64,10 @@ record ReleaseControl(Command command, String label, String question, boolean de
 
     private static void add(List<ReleaseControl> all, ReleaseView view, Command... commands) {
         for (Command command : commands) {
-            all.add(of(command, view.name(), view.checksLeft()));
+            // In the hold after the last check, there is no check to skip.
+            if (command != Command.NEXT || !view.checksLeft().isEmpty()) {
+                all.add(of(command, view.name(), view.checksLeft()));
+            }
         }
     }
 

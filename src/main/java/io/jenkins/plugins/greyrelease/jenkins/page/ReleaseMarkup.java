@@ -14,6 +14,11 @@ import static j2html.TagCreator.input;
 import static j2html.TagCreator.p;
 import static j2html.TagCreator.span;
 
+import io.jenkins.plugins.greyrelease.jenkins.approval.PendingApproval;
+import io.jenkins.plugins.greyrelease.jenkins.approval.VoteMarkup;
+import io.jenkins.plugins.greyrelease.jenkins.progress.EvidenceMarkup;
+import io.jenkins.plugins.greyrelease.jenkins.progress.FiguresMarkup;
+import io.jenkins.plugins.greyrelease.jenkins.progress.ReleaseProgress;
 import io.jenkins.plugins.greyrelease.runtime.Durations;
 import j2html.TagCreator;
 import j2html.tags.ContainerTag;
@@ -35,10 +40,16 @@ final class ReleaseMarkup {
 
     /** Renders the section. Equal views produce equal markup. */
     static ContainerTag<?> of(ReleaseView view, Viewer viewer) {
-        return new ReleaseMarkup(view, viewer).section();
+        return of(view, viewer, List.of());
     }
 
-    private ContainerTag<?> section() {
+    /** @param approvals the open approvals of this release */
+    static ContainerTag<?> of(ReleaseView view, Viewer viewer, List<PendingApproval> approvals) {
+        return new ReleaseMarkup(view, viewer).section(approvals);
+    }
+
+    private ContainerTag<?> section(List<PendingApproval> approvals) {
+        ReleaseProgress progress = view.progress();
         String id = "grey-" + view.id();
         return TagCreator.section()
                 .withClass("grey-release")
@@ -55,8 +66,11 @@ final class ReleaseMarkup {
                                                 span(" " + view.picture().release())
                                                         .withClass("grey-muted"))),
                         state(),
-                        controls(),
-                        facts(),
+                        progress.isKnown() ? new FiguresMarkup(progress).tiles(viewer.reader()) : dl(),
+                        div().with(each(approvals, pending -> new VoteMarkup(pending).onReleasePage())),
+                        div(controls()),
+                        progress.isKnown() ? EvidenceMarkup.of(progress) : div(),
+                        facts(progress.isKnown()),
                         new ClusterMarkup(view, viewer.allCharts()).content(),
                         new EventMarkup(view, viewer.reader().zone()).content());
     }
@@ -68,19 +82,21 @@ final class ReleaseMarkup {
     }
 
     private ContainerTag<?> state() {
+        // The title already says this.
+        boolean isRedundant =
+                view.describe().isEmpty() || view.describe().code().equals("status.in-progress");
         return p().withClass("grey-state " + view.tone())
                 .with(
                         TagCreator.strong(view.title()),
-                        iff(
-                                !view.describe().isEmpty(),
-                                span(" " + view.describe().shown()).withClass("grey-words")));
+                        iff(!isRedundant, span(" " + view.describe().shown()).withClass("grey-words")));
     }
 
     private DomContent controls() {
         List<ReleaseControl> controls = viewer.controllable().contains(view.id()) ? ReleaseControl.of(view) : List.of();
         return iff(
                 !controls.isEmpty(),
-                form().withClass("grey-controls")
+                // Without no-json, Jenkins adds a field that a refresh removes, and then reports an error on submit.
+                form().withClass("grey-controls no-json")
                         .withMethod("post")
                         .withAction("command")
                         .attr("aria-label", say("page.steer", "Controls for the release of {0}", view.name()))
@@ -109,11 +125,11 @@ final class ReleaseMarkup {
                         .attr("formmethod", "get");
     }
 
-    private ContainerTag<?> facts() {
+    private ContainerTag<?> facts(boolean hasVersions) {
         return dl().withClass("grey-facts")
                 .with(
                         iff(
-                                !view.picture().image().isEmpty(),
+                                !hasVersions && !view.picture().image().isEmpty(),
                                 fact(
                                         say("page.version", "Version"),
                                         code(view.picture().image()))),

@@ -2,6 +2,8 @@ package io.jenkins.plugins.greyrelease.jenkins.page;
 
 import static io.jenkins.plugins.greyrelease.runtime.Message.say;
 
+import io.jenkins.plugins.greyrelease.approval.Approval;
+import io.jenkins.plugins.greyrelease.jenkins.progress.ReleaseProgress;
 import io.jenkins.plugins.greyrelease.picture.ReleaseTimeline;
 import io.jenkins.plugins.greyrelease.release.ReleaseStatus;
 import io.jenkins.plugins.greyrelease.release.ReleaseStatus.ClusterPhase;
@@ -52,6 +54,18 @@ record ReleaseView(
     /** Whether the release is still in progress. */
     boolean live() {
         return outcome.isEmpty();
+    }
+
+    ReleaseProgress progress() {
+        return ReleaseProgress.of(timeline, picture, now, live(), step);
+    }
+
+    /** Whether the approval is open and concerns a batch of this release. */
+    boolean awaits(Approval approval) {
+        return live()
+                && !approval.outcome().closed()
+                && approval.ballot().ofRelease()
+                && approval.ballot().release().equals(picture.release());
     }
 
     String app() {

@@ -7,6 +7,7 @@ import hudson.model.Action;
 import hudson.model.Run;
 import io.jenkins.plugins.greyrelease.approval.Approval;
 import io.jenkins.plugins.greyrelease.jenkins.approval.ApprovalsAction;
+import io.jenkins.plugins.greyrelease.jenkins.approval.PendingApproval;
 import io.jenkins.plugins.greyrelease.jenkins.config.GreyPermissions;
 import io.jenkins.plugins.greyrelease.jenkins.reader.Language;
 import io.jenkins.plugins.greyrelease.jenkins.reader.PageReader;
@@ -14,6 +15,8 @@ import io.jenkins.plugins.greyrelease.jenkins.release.ManagedRelease;
 import io.jenkins.plugins.greyrelease.jenkins.release.ReleaseManager;
 import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The "Grey release" page of a run, with the current state or the history of its releases. */
 public class RunPage extends ReleasesPage implements Action {
@@ -65,12 +68,16 @@ public class RunPage extends ReleasesPage implements Action {
 
     @Override
     PageBody body(List<ManagedRelease> shown) {
+        boolean mayAnswer = run.getParent().hasPermission(GreyPermissions.APPROVE);
+        List<PendingApproval> approvals = ApprovalsAction.pending(run);
+        Set<String> ids = approvals.stream().map(each -> each.approval().id()).collect(Collectors.toSet());
         return new PageBody(
                 shown.stream().map(managed -> ReleaseViews.of(managed, null)).toList(),
-                run.getParent().hasPermission(GreyPermissions.APPROVE) ? PendingInputs.of(run) : List.of(),
+                mayAnswer ? PendingInputs.of(run) : List.of(),
                 List.of(),
                 run.isBuilding(),
-                Message.of("page.no-release", "This run has not released anything."));
+                Message.of("page.no-release", "This run has not released anything."),
+                new PageBody.Input(approvals, mayAnswer ? PendingInputs.except(run, ids) : List.of()));
     }
 
     @Override

@@ -46,13 +46,27 @@ class ApprovalsMarkupTest {
         return voted;
     }
 
+    private String page(Approval approval, Optional<Message> objection) {
+        PendingApproval pending = new PendingApproval(
+                approval,
+                BRIEFING.apply(approval),
+                PendingApproval.voters(approval, town),
+                objection,
+                new PendingApproval.Form("/ci/job/shop/7/grey-approvals/vote", "crumb", "c1"),
+                NOW);
+        return MARKUP.page(
+                List.of(approval), approval.outcome().closed() ? List.of() : List.of(pending), any -> Optional.empty());
+    }
+
     @Test
     void pageShowsWhetherEachVoteCountsAndEscapesUserInput() {
-        String page = MARKUP.page(List.of(with("alice", "eve")), approval -> false, BRIEFING, "crumb", "c1");
+        String page = page(with("alice", "eve"), Optional.of(Message.plain("eve is not an approver")));
 
         assertThat(page)
                 .contains(
-                        "waiting, 1 of 2 approvals",
+                        "1 of 2 approvals",
+                        "✓ alice",
+                        "You cannot approve: eve is not an approver.",
                         BALLOT.describe(),
                         "new: &lt;i&gt;all&lt;/i&gt;\n1 commit</div>",
                         "<td translate=\"no\">alice</td><td>yes</td>",
@@ -72,12 +86,14 @@ class ApprovalsMarkupTest {
 
     @Test
     void eligibleVoterGetsAFormWithACrumb() {
-        String page = MARKUP.page(List.of(with("alice")), approval -> true, BRIEFING, "crumb", "c1");
+        String page = page(with("alice"), Optional.empty());
 
-        assertThat(page).contains("<form method=\"post\" action=\"vote\"", "name=\"crumb\" value=\"c1\"");
-        assertThat(MARKUP.page(List.of(with("alice", "bob")), approval -> true, BRIEFING, "crumb", "c1"))
-                .as("decided")
-                .doesNotContain("<form");
+        assertThat(page)
+                .contains(
+                        "<form method=\"post\" action=\"/ci/job/shop/7/grey-approvals/vote\"",
+                        "name=\"crumb\" value=\"c1\"",
+                        "no-json");
+        assertThat(page(with("alice", "bob"), Optional.empty())).as("decided").doesNotContain("<form");
     }
 
     @Test
@@ -93,11 +109,15 @@ class ApprovalsMarkupTest {
     }
 
     @Test
-    void theFormSendsVotesToTheUrlOfItsOwnRun() {
-        ApprovalsMarkup markup = new ApprovalsMarkup(
-                new PageReader(Language.ENGLISH, ZoneId.of("UTC")), "/ci/job/shop/7/grey-approvals/vote");
+    void listsApproversGroupsAndDelegatesWhoHaveNotVoted() {
+        ApprovalRules rules = new ApprovalRules(
+                List.of("alice", "user:bob", "group:ops"), 3, false, Map.of("bob", "carol"), false, Optional.empty());
+        Approval approval = Approval.ask(
+                        "Approval7", "Continue?", rules, BALLOT, NOW, Optional.of(NOW.plusSeconds(3600)))
+                .vote(new Vote("alice", true, NOW, "", "page", BALLOT), town);
 
-        assertThat(markup.page(List.of(with("alice")), approval -> true, BRIEFING, "crumb", "c1"))
-                .contains("action=\"/ci/job/shop/7/grey-approvals/vote\"");
+        assertThat(Message.texts(PendingApproval.voters(approval, town)))
+                .containsExactly("bob", "members of ops", "carol for bob");
+        assertThat(page(approval, Optional.empty())).contains("Time left to vote", ">1 h<");
     }
 }

@@ -63,10 +63,10 @@ class PageBodyTest {
         String text = all(html, "div").get(0).getTextContent();
         assertThat(text)
                 .contains(
-                        "cart x7f2a", "In progress batch 2 of 3 in gd9-b", "harbor.test.example/shop/cart:2.0", "shop")
+                        "cart x7f2a", "In progress batch 2 of 3 in gd9-b", "2.0 harbor.test.example/shop/cart", "shop")
                 .contains("gd9-b 2 of 3", "4 of 5 new, 5 old, 10 desired", "under way: waiting for 4 pods to serve")
                 .contains("runs the new version", "not its turn");
-        assertThat(all(html, "figure")).hasSize(3);
+        assertThat(all(html, "figure")).as("nh-a has not started").hasSize(2);
         assertThat(all(html, "section").get(0).getAttribute("data-headline"))
                 .isEqualTo("cart: In progress. batch 2 of 3 in gd9-b");
     }
@@ -135,12 +135,43 @@ class PageBodyTest {
     }
 
     @Test
+    void aReleaseInProgressComesBeforeAnEndedOne() throws Exception {
+        ReleaseView end = ended(inTheMiddle(Phase.ENDED, "", false), Status.SUCCESS, "");
+
+        assertThat(all(page(end, IN_PROGRESS).page(READER), "section"))
+                .extracting(each -> each.getAttribute("data-headline"))
+                .containsExactly("cart: In progress. batch 2 of 3 in gd9-b", "cart: Released");
+    }
+
+    @Test
+    void aHoldOffersNoNextBatch() throws Exception {
+        ReleaseView holding = new ReleaseView(
+                "a1b2c3",
+                "blueGreen",
+                null,
+                Views.START,
+                IN_PROGRESS.picture(),
+                IN_PROGRESS.timeline(),
+                IN_PROGRESS.now(),
+                List.of(),
+                Optional.empty());
+
+        assertThat(buttons(page(holding), OPERATOR)).containsExactly("Pause", "Promote now", "Roll back now", "Abort");
+    }
+
+    @Test
     void promoteConfirmationListsUncheckedBatches() {
         assertThat(page(IN_PROGRESS).page(OPERATOR)).contains("Not checked yet: gd9-b: batches 2 to 3 of 3.");
         ReleaseControl promote =
                 ReleaseControl.of(ReleaseControl.command("promote-now"), "cart", List.of("gd9-a: batch 3 of 3"));
         assertThat(Confirmation.of("a1b2c3", () -> promote, OPERATOR))
                 .contains("Not checked yet: gd9-a: batch 3 of 3.");
+    }
+
+    @Test
+    void jenkinsDoesNotAddItsJsonFieldToAFormThatIsRefreshed() throws Exception {
+        assertThat(all(page(IN_PROGRESS).page(OPERATOR), "form").get(0).getAttribute("class"))
+                .contains("no-json");
     }
 
     @Test

@@ -17,13 +17,13 @@ class SummaryMarkupTest {
     }
 
     @Test
-    void separatesTheImageTagFromTheNumberOfClusters() {
+    void showsTheVersionTheBatchAndTheShare() {
         assertThat(text(Views.inTheMiddle(Phase.FORWARD, "batch 2", false)))
-                .endsWith("cart:2.0 – 1 of 3 clusters updated");
+                .endsWith("cart 2.0  batch 2 of 3 · 44.4 % of the requests (gd9-b) · finished in 1 of 3 clusters");
     }
 
     @Test
-    void endsWithTheImageUntilTheClustersAreKnown() {
-        assertThat(text(Views.status(Phase.FORWARD, "starting"))).endsWith("cart:2.0");
+    void showsTheStateUntilTheClustersAreKnown() {
+        assertThat(text(Views.status(Phase.FORWARD, "starting"))).endsWith("cart 2.0  starting");
     }
 }
