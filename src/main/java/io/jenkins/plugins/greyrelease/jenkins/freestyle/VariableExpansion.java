@@ -70,8 +70,7 @@ final class VariableExpansion {
         return switch (name) {
             case "gitops" -> count(expand.apply(text), '=') > 0;
             case "helm" -> addsPart(text, expand);
-            // If the text has no keys, the job leaves the whole argument to the variable on purpose.
-            case "traffic", "config" -> text.contains("=") && addsPart(text, expand);
+            // Existing jobs let variables supply keys of traffic and config.
             default -> false;
         };
     }

@@ -46,20 +46,16 @@ class VariableExpansionTest {
     @Test
     void variableCannotAddKeysToTheTextSyntax() {
         Map<String, Object> texts = Map.of(
-                "traffic", "weights=5 100; $V",
-                "config", "from=conf; $V",
-                "helm", "chart=cart; $V",
-                "stages", List.of(List.of(Map.of("app", "cart", "helm", "chart=cart; $V"))));
+                "helm", "chart=cart; $V", "stages", List.of(List.of(Map.of("app", "cart", "helm", "chart=cart; $V"))));
         texts.forEach((name, value) -> assertThatThrownBy(
                         () -> VariableExpansion.of(Map.of(name, value), text -> text.replace("$V", "mirror=5")))
                 .hasMessageContaining("would add a key"));
-        assertThatThrownBy(() -> VariableExpansion.of(
-                        Map.of("traffic", "weights=$V"), text -> text.replace("$V", "100; mirror=5")))
-                .hasMessageContaining("would add a key");
     }
 
     @Test
-    void variableCanStandForTheWholeTrafficArgument() {
+    void variableCanSupplyKeysInTheTextSyntaxOfTraffic() {
+        assertThat(VariableExpansion.of(Map.of("traffic", "weights=100; $V"), text -> text.replace("$V", "mirror=5")))
+                .containsEntry("traffic", "weights=100; mirror=5");
         assertThat(VariableExpansion.of(Map.of("traffic", "$V"), text -> text.replace("$V", "weights=100; mirror=5")))
                 .containsEntry("traffic", "weights=100; mirror=5");
     }
