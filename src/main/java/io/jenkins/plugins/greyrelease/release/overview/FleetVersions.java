@@ -1,9 +1,9 @@
 package io.jenkins.plugins.greyrelease.release.overview;
 
-import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.jenkins.plugins.greyrelease.kube.Selector;
 import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
+import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
 import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
 import io.jenkins.plugins.greyrelease.manifest.WorkloadKind;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
@@ -11,14 +11,15 @@ import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.release.version.ImageKeys;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -74,68 +75,96 @@ public record FleetVersions(List<AppVersions> apps, List<String> clusters, Map<S
         }
     }
 
+    /**
+     * An app as it runs in one cluster.
+     *
+     * @param images the image of each container, by container name, in the order of the pod template
+     * @param releasing whether a release of the app is in progress in the cluster
+     */
+    public record DeployedApp(AppKey key, WorkloadKind kind, Map<String, String> images, boolean releasing) {
+        private static DeployedApp of(HasMetadata workload) {
+            Map<String, String> images = new LinkedHashMap<>();
+            WorkloadFields.template(workload)
+                    .getSpec()
+                    .getContainers()
+                    .forEach(each -> images.put(each.getName(), each.getImage()));
+            return new DeployedApp(
+                    AppKey.of(workload),
+                    WorkloadKind.of(workload).orElseThrow(),
+                    Collections.unmodifiableMap(images),
+                    !Workloads.label(workload, ReleaseLabels.RELEASE).isEmpty());
+        }
+    }
+
     /** Queries all clusters. Never fails. */
     public static CompletableFuture<FleetVersions> of(Fleet fleet) {
-        return FleetResponses.all(
-                        fleet, member -> FleetResponses.workloads(member, Selector.EVERYTHING, OptionalReads.once())
-                                .thenCompose(all -> Futures.all(all.stream()
-                                        .map(each -> HeldOrigin.asRunning(member.cluster(), each))
-                                        .toList())))
+        return FleetResponses.all(fleet, FleetVersions::read)
                 .thenApply(responses -> new FleetVersions(
-                        apps(responses.answers()),
+                        compare(responses.answers()),
                         List.copyOf(responses.answers().keySet()),
                         responses.errors()));
     }
 
-    private static List<AppVersions> apps(Map<String, List<HasMetadata>> clusters) {
+    /** Reads the apps of one cluster. Fails if the cluster does not respond. */
+    public static CompletableFuture<List<DeployedApp>> read(FleetMember member) {
+        return FleetResponses.workloads(member, Selector.EVERYTHING, OptionalReads.once())
+                .thenCompose(all -> Futures.all(all.stream()
+                        .map(each -> HeldOrigin.asRunning(member.cluster(), each))
+                        .toList()))
+                .thenApply(all -> all.stream()
+                        .filter(each -> !each.getMetadata().getNamespace().startsWith(SYSTEM_NAMESPACE_PREFIX))
+                        .filter(each -> !Workloads.isCanary(each))
+                        .map(DeployedApp::of)
+                        .toList());
+    }
+
+    /**
+     * Groups the clusters of each app by version.
+     *
+     * @param clusters the apps, by cluster
+     * @return the apps, sorted by name
+     */
+    public static List<AppVersions> compare(Map<String, List<DeployedApp>> clusters) {
         return Stream.of(WorkloadKind.values())
-                .flatMap(kind -> apps(kind, clusters).stream())
+                .flatMap(kind -> compare(kind, clusters))
                 .sorted(Comparator.comparing(AppVersions::key))
                 .toList();
     }
 
-    private static List<AppVersions> apps(WorkloadKind kind, Map<String, List<HasMetadata>> clusters) {
-        Map<AppKey, Map<String, HasMetadata>> apps = new TreeMap<>();
-        clusters.forEach((cluster, workloads) -> workloads.stream()
-                .filter(each -> !each.getMetadata().getNamespace().startsWith(SYSTEM_NAMESPACE_PREFIX))
-                .filter(each -> kind.kind().type().isInstance(each) && !Workloads.isCanary(each))
-                .forEach(each -> apps.computeIfAbsent(AppKey.of(each), none -> new LinkedHashMap<>())
+    private static Stream<AppVersions> compare(WorkloadKind kind, Map<String, List<DeployedApp>> clusters) {
+        Map<AppKey, Map<String, DeployedApp>> apps = new LinkedHashMap<>();
+        clusters.forEach((cluster, deployed) -> deployed.stream()
+                .filter(each -> each.kind() == kind)
+                .forEach(each -> apps.computeIfAbsent(each.key(), none -> new LinkedHashMap<>())
                         .put(cluster, each)));
-        return apps.entrySet().stream()
-                .map(app -> new AppVersions(app.getKey(), kind, versions(app.getValue())))
-                .toList();
+        return apps.entrySet().stream().map(app -> new AppVersions(app.getKey(), kind, versions(app.getValue())));
     }
 
-    private static List<Version> versions(Map<String, HasMetadata> app) {
-        Set<String> common = app.values().stream()
-                .map(each -> containers(each).stream().map(Container::getName).collect(Collectors.toSet()))
-                .reduce((one, other) -> one.stream().filter(other::contains).collect(Collectors.toSet()))
-                .orElse(Set.of());
+    private static List<Version> versions(Map<String, DeployedApp> app) {
+        Set<String> common =
+                new HashSet<>(app.values().iterator().next().images().keySet());
+        app.values().forEach(each -> common.retainAll(each.images().keySet()));
         Map<String, List<String>> images = new LinkedHashMap<>();
-        app.forEach((cluster, workload) -> images.put(
+        app.forEach((cluster, deployed) -> images.put(
                 cluster,
-                containers(workload).stream()
-                        .filter(each -> common.contains(each.getName()))
-                        .map(Container::getImage)
+                deployed.images().entrySet().stream()
+                        .filter(each -> common.contains(each.getKey()))
+                        .map(Map.Entry::getValue)
                         .toList()));
-        ImageKeys same =
-                new ImageKeys(images.values().stream().flatMap(List::stream).toList());
+        ImageKeys same = new ImageKeys(
+                images.values().stream().flatMap(List::stream).distinct().toList());
+        // Most clusters run the same images, and parsing a reference is the slowest part of the comparison.
+        Map<List<String>, Set<String>> keys = new HashMap<>();
         Map<Set<String>, List<String>> groups = new LinkedHashMap<>();
-        images.forEach((cluster, all) ->
-                groups.computeIfAbsent(same.of(all), none -> new ArrayList<>()).add(cluster));
+        images.forEach(
+                (cluster, all) -> groups.computeIfAbsent(keys.computeIfAbsent(all, same::of), none -> new ArrayList<>())
+                        .add(cluster));
         return groups.values().stream()
                 .sorted(Comparator.comparing((List<String> names) -> -names.size()))
                 .map(names -> new Version(
                         images.get(names.get(0)),
                         names,
-                        names.stream()
-                                .filter(name -> !Workloads.label(app.get(name), ReleaseLabels.RELEASE)
-                                        .isEmpty())
-                                .toList()))
+                        names.stream().filter(name -> app.get(name).releasing()).toList()))
                 .toList();
-    }
-
-    private static List<Container> containers(HasMetadata workload) {
-        return WorkloadFields.template(workload).getSpec().getContainers();
     }
 }
