@@ -31,9 +31,11 @@ class WebMethodsTest {
     private static final Set<String> READ_ONLY = Set.of(
             "<run>/grey-release/state",
             "/grey-releases/state",
+            "/grey-releases/content",
             "/grey-images/state",
             "<run>/grey-approvals/json",
             "/grey-fleet/state",
+            "/grey-fleet/content",
             "<job>/grey-fleet/state");
 
     private static final Map<String, Boolean> ADDRESSES = new TreeMap<>();

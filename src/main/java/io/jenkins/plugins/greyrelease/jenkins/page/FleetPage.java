@@ -2,43 +2,39 @@ package io.jenkins.plugins.greyrelease.jenkins.page;
 
 import hudson.Extension;
 import hudson.ExtensionList;
+import hudson.model.Job;
 import hudson.model.RootAction;
 import io.jenkins.plugins.greyrelease.jenkins.config.GreyReleaseConfiguration;
-import io.jenkins.plugins.greyrelease.jenkins.reader.Language;
 import io.jenkins.plugins.greyrelease.jenkins.reader.PageReader;
+import io.jenkins.plugins.greyrelease.jenkins.release.JobLedger;
 import io.jenkins.plugins.greyrelease.jenkins.release.ReleaseManager;
 import java.io.IOException;
-import java.time.Duration;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import jenkins.model.Jenkins;
 import org.kohsuke.stapler.StaplerProxy;
 import org.kohsuke.stapler.StaplerRequest2;
 import org.kohsuke.stapler.StaplerResponse2;
 
-/** The "Versions and history" page for the whole fleet. The clusters are queried when a user opens the page. */
+/**
+ * The tabs "Versions" and "History" of the dashboard. Without Overall/SystemRead, a user sees only the apps and
+ * clusters of the jobs that the user may view.
+ */
 @Extension
 public class FleetPage implements RootAction, StaplerProxy {
-    private static final Duration CACHE_TTL = Duration.ofSeconds(30);
-
-    private Surveys<FleetSnapshot> surveys;
+    private FleetCache cache;
 
     static FleetPage get() {
         return ExtensionList.lookupSingleton(FleetPage.class);
     }
 
-    /** Hides the link if there is nothing to show or the user lacks the permission. */
+    /** Hides the link, because the top bar links to the dashboard's first tab. */
     @Override
     public String getIconFileName() {
-        boolean permitted = Jenkins.get().hasPermission(Jenkins.SYSTEM_READ);
-        return permitted && !GreyReleaseConfiguration.get().getClusters().isEmpty()
-                ? "symbol-grey-release plugin-grey-release"
-                : null;
+        return null;
     }
 
     @Override
     public String getDisplayName() {
-        return Language.current().say("page.versions-and-history", "Versions and history");
+        return DashboardMarkup.title();
     }
 
     @Override
@@ -49,35 +45,53 @@ public class FleetPage implements RootAction, StaplerProxy {
     /** Checks the permission for everything below this URL. */
     @Override
     public Object getTarget() {
-        Jenkins.get().checkPermission(Jenkins.SYSTEM_READ);
+        Jenkins.get().checkPermission(Jenkins.READ);
         return this;
     }
 
-    public String markup() {
-        return new FleetMarkup(PageReader.current()).page(read());
+    public String markup(StaplerRequest2 request) {
+        DashboardQuery query = DashboardQuery.of(request::getParameter);
+        return page(query).html(query.url("content"), PageReader.current());
     }
 
     /** Serves the content to the page's script. */
+    public void doContent(StaplerRequest2 request, StaplerResponse2 response) throws IOException {
+        ReleasesPage.state(
+                request,
+                response,
+                page(DashboardQuery.of(request::getParameter)).json(PageReader.current()));
+    }
+
+    /** Like {@link #doContent}, but always for the whole fleet. */
     public void doState(StaplerRequest2 request, StaplerResponse2 response) throws IOException {
-        state(request, response, read());
+        Jenkins.get().checkPermission(Jenkins.SYSTEM_READ);
+        doContent(request, response);
     }
 
-    static void state(StaplerRequest2 request, StaplerResponse2 response, Surveys.CachedResult<FleetSnapshot> snapshot)
-            throws IOException {
-        Map<String, Object> state = new LinkedHashMap<>();
-        state.put("live", snapshot.running());
-        state.put("html", new FleetMarkup(PageReader.current()).html(snapshot));
-        ReleasesPage.state(request, response, PageBody.plain(state));
+    private DashboardPage page(DashboardQuery query) {
+        boolean systemRead = Jenkins.get().hasPermission(Jenkins.SYSTEM_READ);
+        FleetSnapshot visible = systemRead ? read() : viewerScope().restrict(read(), RunVisibility.current());
+        FleetMarkup markup = new FleetMarkup(visible, query, PageReader.current(), systemRead);
+        return DashboardPage.global(FleetMarkup.tab(query), markup.live(), markup::content);
     }
 
-    /** Returns the cached result, and starts a refresh if the cache has expired. */
-    synchronized Surveys.CachedResult<FleetSnapshot> read() {
-        if (surveys == null) {
-            surveys = new Surveys<>(
-                    () -> FleetSnapshot.of(GreyReleaseConfiguration.get().fleet()),
-                    ReleaseManager.get().scheduler(),
-                    CACHE_TTL);
+    private static FleetScope viewerScope() {
+        FleetScope scope = new FleetScope();
+        for (Job<?, ?> job : Jenkins.get().allItems(Job.class)) {
+            if (JobLedger.has(job.getRootDir()) && RunVisibility.mayView(job)) {
+                scope.add(JobLedger.read(job.getRootDir()));
+            }
         }
-        return surveys.read();
+        ReleaseCards.visible()
+                .forEach(each -> scope.add(ReleaseViews.of(each, null).picture()));
+        return scope;
+    }
+
+    /** Returns the cached data of all clusters, and starts a refresh where it has expired. */
+    synchronized FleetSnapshot read() {
+        if (cache == null) {
+            cache = new FleetCache(ReleaseManager.get().scheduler());
+        }
+        return cache.read(GreyReleaseConfiguration.get().fleet());
     }
 }

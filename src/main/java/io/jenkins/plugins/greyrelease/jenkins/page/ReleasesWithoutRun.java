@@ -7,36 +7,71 @@ import hudson.security.ACL;
 import hudson.security.ACLContext;
 import hudson.security.Permission;
 import io.jenkins.plugins.greyrelease.jenkins.config.GreyPermissions;
-import io.jenkins.plugins.greyrelease.jenkins.reader.Language;
+import io.jenkins.plugins.greyrelease.jenkins.page.DashboardMarkup.Tab;
+import io.jenkins.plugins.greyrelease.jenkins.reader.PageReader;
 import io.jenkins.plugins.greyrelease.jenkins.release.ManagedRelease;
 import io.jenkins.plugins.greyrelease.jenkins.release.ReleaseManager;
 import io.jenkins.plugins.greyrelease.runtime.Message;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import jenkins.model.Jenkins;
+import org.kohsuke.stapler.StaplerRequest2;
+import org.kohsuke.stapler.StaplerResponse2;
 
 /**
- * Shows releases that are still in progress although their run has ended or was deleted. The page also links to all
- * other releases in progress. Access to a release depends on the permissions of its job. If the job was deleted, only
- * administrators may view and control the release.
+ * The dashboard's tabs for releases in progress. The inherited state and commands apply only to releases whose run has
+ * ended or was deleted; all other releases are controlled on the pages of their runs. Access to a release depends on
+ * the permissions of its job. If the job was deleted, only administrators may view and control the release.
  */
 @Extension
 public class ReleasesWithoutRun extends ReleasesPage implements RootAction {
 
-    /** Shows the side panel link only while there is a release to show. */
     @Override
     public String getIconFileName() {
-        return managedReleases().isEmpty() ? null : "symbol-grey-release plugin-grey-release";
+        return Jenkins.get().hasPermission(Jenkins.READ) ? "symbol-grey-release plugin-grey-release" : null;
+    }
+
+    /** Puts the link in the top bar instead of its overflow menu. */
+    @Override
+    public boolean isPrimaryAction() {
+        return true;
     }
 
     @Override
     public String getDisplayName() {
-        return Language.current().say("page.releases-without-a-run", "Releases without a run");
+        return DashboardMarkup.title();
     }
 
     @Override
     public String getUrlName() {
         return "grey-releases";
+    }
+
+    @Override
+    public String markup(StaplerRequest2 request) {
+        DashboardQuery query = DashboardQuery.of(request::getParameter);
+        PageReader reader = PageReader.current();
+        if (query.view().equals(DashboardQuery.WITHOUT_RUN) || request.getParameter("charts") != null) {
+            List<Tab> tabs = DashboardPage.globalTabs(Tab.WITHOUT_RUN);
+            return reader.page(() -> DashboardMarkup.tabs(tabs, Tab.WITHOUT_RUN).render()) + super.markup(request);
+        }
+        return inProgress(query).html(query.url("content"), reader);
+    }
+
+    /** Serves the tab "In progress" to the page's script. */
+    public void doContent(StaplerRequest2 request, StaplerResponse2 response) throws IOException {
+        state(
+                request,
+                response,
+                inProgress(DashboardQuery.of(request::getParameter)).json(PageReader.current()));
+    }
+
+    private static DashboardPage inProgress(DashboardQuery query) {
+        return DashboardPage.global(
+                Tab.IN_PROGRESS,
+                true,
+                new ReleaseCardsMarkup(ReleaseCards.current(), query, PageReader.current())::content);
     }
 
     @Override
@@ -82,13 +117,13 @@ public class ReleasesWithoutRun extends ReleasesPage implements RootAction {
         return hasPermission(managed, GreyPermissions.CONTROL);
     }
 
-    private static boolean hasPermission(ManagedRelease managed, Permission permission) {
+    static boolean hasPermission(ManagedRelease managed, Permission permission) {
         return job(managed).map(job -> job.hasPermission(permission)).orElseGet(() -> Jenkins.get()
                 .hasPermission(Jenkins.ADMINISTER));
     }
 
     /** Looks up the job as SYSTEM. Callers check permissions afterwards. */
-    private static Optional<Job<?, ?>> job(ManagedRelease managed) {
+    static Optional<Job<?, ?>> job(ManagedRelease managed) {
         try (ACLContext system = ACL.as2(ACL.SYSTEM2)) {
             Job<?, ?> job = Jenkins.get().getItemByFullName(RunNames.job(managed.runId()), Job.class);
             return Optional.ofNullable(job);

@@ -1,14 +1,16 @@
 package io.jenkins.plugins.greyrelease.jenkins.page;
 
+import io.jenkins.plugins.greyrelease.runtime.Causes;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Caches the last survey (a query of the whole fleet) for all viewers of a page. A new survey starts when a user opens
+ * Caches the last survey (a query of one or more clusters) for all viewers of a page. A new survey starts when a user opens
  * the page after the cache has expired. Only one survey runs at a time, so reloading the page causes no extra API
  * calls.
  *
@@ -22,14 +24,18 @@ final class Surveys<T> {
     private Duration ended;
 
     /**
-     * The cached state that the page displays. A survey is a query of the whole fleet.
+     * The cached state that the page displays. A survey is a query of one or more clusters.
      *
      * @param report the result of the last successful survey; empty if no survey has succeeded yet
      * @param at the wall-clock time at which the last successful survey ended
      * @param problem the error of the last survey; empty if that survey succeeded
      * @param running whether a survey is in progress
      */
-    record CachedResult<T>(Optional<T> report, Optional<Instant> at, String problem, boolean running) {}
+    record CachedResult<T>(Optional<T> report, Optional<Instant> at, String problem, boolean running) {
+        <R> CachedResult<R> map(Function<T, R> change) {
+            return new CachedResult<>(report.map(change), at, problem, running);
+        }
+    }
 
     /** @param ttl how long a result is cached */
     Surveys(Supplier<CompletableFuture<T>> surveys, Scheduler scheduler, Duration ttl) {
@@ -38,7 +44,7 @@ final class Surveys<T> {
         this.scheduler = scheduler;
     }
 
-    /** Returns the cached state. If the cache has expired, also starts a new query of the fleet. */
+    /** Returns the cached state. If the cache has expired, also starts a new survey. */
     CachedResult<T> read() {
         synchronized (this) {
             boolean cacheValid =
@@ -68,6 +74,6 @@ final class Surveys<T> {
         ended = scheduler.elapsed();
         last = failure == null
                 ? new CachedResult<>(Optional.of(report), Optional.of(scheduler.now()), "", false)
-                : new CachedResult<>(last.report(), last.at(), String.valueOf(failure.getMessage()), false);
+                : new CachedResult<>(last.report(), last.at(), Causes.describe(failure), false);
     }
 }
