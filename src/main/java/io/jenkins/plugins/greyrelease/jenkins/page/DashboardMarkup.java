@@ -127,9 +127,10 @@ final class DashboardMarkup {
                                 li(say(
                                         "dashboard.add-entry",
                                         "Open Manage Jenkins › System › Grey Release, and click Add cluster.")),
-                                li(say(
-                                        "dashboard.add-test",
-                                        "Enter a name, select the credentials, click Test connection, and save."))),
+                                li(
+                                        say(
+                                                "dashboard.add-test",
+                                                "Enter a name and the kubeconfig context, select the credentials, click Test connection, and save."))),
                         p(
                                 text(say(
                                                 "dashboard.add-as-code",

@@ -69,8 +69,9 @@ final class FleetScope {
                         .filter(each -> apps.contains(each.key()))
                         .toList()),
                 cluster.history().map(all -> all.stream()
-                        .filter(each ->
-                                apps.contains(each.key()) && each.workloadKeys().allMatch(apps::contains))
+                        .filter(each -> apps.contains(each.key())
+                                && (each.workloads().isEmpty()
+                                        || each.workloadKeys().allMatch(apps::contains)))
                         .toList()));
     }
 

@@ -158,6 +158,9 @@ record HistoryEntry(
 
     /** Returns a copy without the actions and the reason that do not pass the filter. */
     HistoryEntry withMessages(Predicate<Message> filter) {
+        if (actions.isEmpty() && (end.isEmpty() || end.get().message().isEmpty())) {
+            return this;
+        }
         return new HistoryEntry(
                 key,
                 release,

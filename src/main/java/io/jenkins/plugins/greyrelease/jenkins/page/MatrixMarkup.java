@@ -30,7 +30,7 @@ final class MatrixMarkup {
     private static final String DRIFT = "drift";
     private static final String RELEASING = "releasing";
 
-    /** With more clusters, the most common version gets its own column, and the clusters that run it get a check mark. */
+    /** With more clusters, the most common version gets its own column, and cells show a check mark for it. */
     private static final int MAX_FULL_COLUMNS = 6;
 
     private final FleetSnapshot fleet;

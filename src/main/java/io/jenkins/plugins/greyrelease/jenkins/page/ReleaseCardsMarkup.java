@@ -140,7 +140,7 @@ final class ReleaseCardsMarkup {
                 .with(
                         iff(
                                 card.isPaused() && card.mayControl(),
-                                div(a(say("dashboard.decide", "Resume or roll back"))
+                                div(a(say("dashboard.decide", "Open controls"))
                                         .withClass("jenkins-button jenkins-button--primary")
                                         .withHref(card.link()))),
                         div().withClass("grey-card-foot grey-muted")
@@ -186,7 +186,7 @@ final class ReleaseCardsMarkup {
     private static DomContent batch(ClusterStatus cluster) {
         String pods = say(
                 "dashboard.batch",
-                "{0}: batch {1} of {2}, {3} of {4} pods updated",
+                "{0}: batch {1} of {2}, {3} of {4} pods",
                 cluster.cluster(),
                 cluster.batch(),
                 cluster.batches(),

@@ -10,8 +10,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Caches the last survey (a query of one or more clusters) for all viewers of a page. A new survey starts when a user opens
- * the page after the cache has expired. Only one survey runs at a time, so reloading the page causes no extra API
+ * Caches the last survey (a query of one or more clusters) for all viewers of a page. A new survey starts when a user
+ * opens the page after the cache has expired. Only one survey runs at a time, so reloading the page causes no extra API
  * calls.
  *
  * <p>Thread-safe and non-blocking.

@@ -68,7 +68,8 @@ final class VersionsMarkup {
                         td().with(
                                         appInCluster.image().isEmpty()
                                                 ? span(say("page.not-known", "unknown"))
-                                                : code(appInCluster.image()))
+                                                : span(code(appInCluster.image()))
+                                                        .withClass("grey-nowrap"))
                                 .with(span(appInCluster.remark().isEmpty()
                                                 ? ""
                                                 : " " + appInCluster.message().shown())

@@ -60,21 +60,21 @@ class ReleaseCardsMarkupTest {
                         "shop/my-vote",
                         "Review",
                         "shop/my-pause",
-                        "Resume or roll back",
+                        "Open controls",
                         "<h2>Waiting for others (2)",
                         "shop/their-vote",
                         "shop/their-pause",
                         "<h2>Running (1)",
                         "shop/running")
                 .containsOnlyOnce("Review")
-                .containsOnlyOnce("Resume or roll back")
+                .containsOnlyOnce("Open controls")
                 .doesNotContain("<xss");
     }
 
     @Test
     void cardShowsTheBatchAndTheTrafficShare() {
         assertThat(html(Views.ENGLISH, "q", "running"))
-                .contains("gd9-a: batch 2 of 3, 4 of 10 pods updated", "0.5% of traffic", "1–1 of 1");
+                .contains("gd9-a: batch 2 of 3, 4 of 10 pods", "0.5% of traffic", "1–1 of 1");
     }
 
     @Test
