@@ -62,6 +62,8 @@
     <kubernetes-client.version>7.3.1</kubernetes-client.version>
     <okhttp.version>5.3.2</okhttp.version>
     <plugin.dependencies>cloudbees-folder:6.1053.vd62fb_b_f7367b_,commons-compress-api:1.28.0-3,commons-lang3-api:3.20.0-109.ve43756e2d2b_4,credentials:1487.va_d001ede2c31,jackson2-api:2.21.1-428.vf8dd988fa_d8d,kubernetes-client-api:7.3.1-256.v788a_0b_787114,okhttp-api:5.3.2-200.vedb_720a_cf1f8,pipeline-input-step:540.v14b_100d754dd,plain-credentials:199.v9f8e1f741799,structs:362.va_b_695ef4fdf9,workflow-api:1384.vdc05a_48f535f,workflow-step-api:710.v3e456cc85233,workflow-support:1015.v785e5a_b_b_8b_22</plugin.dependencies>
+    <!-- These continue the list on a second line of the manifest, in which a line has at most 512 bytes -->
+    <plugin.optionalDependencies>workflow-cps:4263.vd2edf31c1db_0;resolution:=optional</plugin.optionalDependencies>
   </properties>
 
   <!-- Tests and the command use the versions that Jenkins supplies to the plugin -->

@@ -19,6 +19,14 @@ public abstract class StepDescriptor extends Descriptor<Step> {
         throw new UnsupportedOperationException();
     }
 
+    public boolean isAdvanced() {
+        throw new UnsupportedOperationException();
+    }
+
+    public static StepDescriptor byFunctionName(String name) {
+        throw new UnsupportedOperationException();
+    }
+
     public String argumentsToString(Map<String, Object> namedArgs) {
         throw new UnsupportedOperationException();
     }

@@ -42,7 +42,12 @@ public interface StepEnvironment {
 
     /** Writes a release event to the run's log. */
     default void log(ReleaseEvent event) {
-        log(event.cluster().map(cluster -> "[" + cluster + "] ").orElse("") + event.text());
+        log(line(event));
+    }
+
+    /** Formats an event for the run's log. */
+    static String line(ReleaseEvent event) {
+        return event.cluster().map(cluster -> "[" + cluster + "] ").orElse("") + event.text();
     }
 
     /** Called for each event of a release, after the event has been logged. */

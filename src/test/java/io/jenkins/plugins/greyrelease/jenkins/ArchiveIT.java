@@ -142,7 +142,7 @@ class ArchiveIT {
                     .isEqualTo("true");
             assertThat(each.getMainAttributes().getValue("Jenkins-Version")).isEqualTo("2.516.3");
             assertThat(each.getMainAttributes().getValue("Plugin-Dependencies"))
-                    .matches("[a-z0-9-]+:[\\w.-]+(,[a-z0-9-]+:[\\w.-]+)*")
+                    .matches("[a-z0-9-]+:[\\w.-]+(,[a-z0-9-]+:[\\w.-]+(;resolution:=optional)?)*")
                     .contains("kubernetes-client-api:7.3.1-");
         }
     }

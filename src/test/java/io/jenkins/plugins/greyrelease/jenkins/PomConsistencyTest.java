@@ -58,14 +58,23 @@ class PomConsistencyTest {
 
     @Test
     void bothPomsRequireTheSamePlugins() {
-        String pinned = text(this.central, "/project/properties/plugin.dependencies");
+        assertSamePlugins("plugin.dependencies", "not(optional)");
+    }
+
+    @Test
+    void bothPomsHaveTheSameOptionalPlugins() {
+        assertSamePlugins("plugin.optionalDependencies", "optional");
+    }
+
+    private void assertSamePlugins(String property, String condition) {
+        String pinned = text(this.central, "/project/properties/" + property);
         Set<String> central = new TreeSet<>();
         for (String each : pinned.split(",")) {
             central.add(each.substring(0, each.indexOf(':')));
         }
 
         Set<String> jenkins =
-                texts(this.jenkins, "/project/dependencies/dependency[not(scope) and not(version)]/artifactId");
+                texts(this.jenkins, "/project/dependencies/dependency[not(scope) and not(version) and " + condition + "]/artifactId");
 
         assertThat(jenkins).isEqualTo(central);
     }
@@ -131,6 +140,7 @@ class PomConsistencyTest {
                         "Plugin-Version: ${project.version}",
                         "Jenkins-Version: ${jenkins.version}",
                         "Plugin-Dependencies: ${plugin.dependencies}",
+                        " ,${plugin.optionalDependencies}",
                         "PluginFirstClassLoader: "
                                 + text(
                                         jenkins,

@@ -121,6 +121,11 @@ final class ReleaseEnvironment implements StepEnvironment {
     }
 
     @Override
+    public void log(ReleaseEvent event) {
+        attendance.log(event, StepEnvironment.line(event));
+    }
+
+    @Override
     public void event(ReleaseEvent event) {
         if (event.kind() == ReleaseEvent.Kind.STARTED || event.kind() == ReleaseEvent.Kind.ATTACHED) {
             release.thenAccept(started -> {

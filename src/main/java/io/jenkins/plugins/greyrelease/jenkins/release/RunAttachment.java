@@ -5,6 +5,7 @@ import io.jenkins.plugins.greyrelease.deploy.Programs;
 import io.jenkins.plugins.greyrelease.manifest.ConfigFiles;
 import io.jenkins.plugins.greyrelease.manifest.ManifestSet;
 import io.jenkins.plugins.greyrelease.manifest.ManifestSource;
+import io.jenkins.plugins.greyrelease.release.ReleaseEvent;
 import io.jenkins.plugins.greyrelease.release.ReleaseHooks.Verdict;
 import io.jenkins.plugins.greyrelease.step.RefusedException;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -28,7 +30,7 @@ final class RunAttachment {
     /** All steps that have attached to this release. The last element is the current step. */
     private final List<RunCallbacks> attached = new ArrayList<>();
 
-    private final List<String> unheard = new ArrayList<>();
+    private final List<Consumer<RunCallbacks>> unheard = new ArrayList<>();
     private RunCallbacks present;
     private boolean expected;
     private String gone;
@@ -74,7 +76,7 @@ final class RunAttachment {
             pending = pendingCheck;
             end = outcome;
             awaited = coming;
-            unheard.forEach(callbacks::log);
+            unheard.forEach(line -> line.accept(callbacks));
             unheard.clear();
         }
         awaited.complete(callbacks);
@@ -116,6 +118,14 @@ final class RunAttachment {
     }
 
     void log(String line) {
+        write(callbacks -> callbacks.log(line));
+    }
+
+    void log(ReleaseEvent event, String line) {
+        write(callbacks -> callbacks.log(event, line));
+    }
+
+    private void write(Consumer<RunCallbacks> line) {
         RunCallbacks callbacks;
         synchronized (this) {
             callbacks = present;
@@ -126,7 +136,7 @@ final class RunAttachment {
             }
         }
         if (callbacks != null) {
-            callbacks.log(line);
+            line.accept(callbacks);
         }
     }
 

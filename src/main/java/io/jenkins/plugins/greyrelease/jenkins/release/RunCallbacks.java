@@ -9,6 +9,7 @@ import io.jenkins.plugins.greyrelease.manifest.ConfigFiles;
 import io.jenkins.plugins.greyrelease.manifest.ManifestSet;
 import io.jenkins.plugins.greyrelease.manifest.ManifestSource;
 import io.jenkins.plugins.greyrelease.release.BuildMark;
+import io.jenkins.plugins.greyrelease.release.ReleaseEvent;
 import io.jenkins.plugins.greyrelease.release.ReleaseHooks.Verdict;
 import io.jenkins.plugins.greyrelease.step.EnclosingBatch;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
@@ -28,6 +29,11 @@ public interface RunCallbacks {
 
     /** Writes a line to the run's log. */
     void log(String line);
+
+    /** Writes the line of a release event to the run's log. */
+    default void log(ReleaseEvent event, String line) {
+        log(line);
+    }
 
     /**
      * Reads a text file from the run's workspace.

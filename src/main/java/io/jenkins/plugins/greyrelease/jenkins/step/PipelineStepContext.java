@@ -20,6 +20,7 @@ import io.jenkins.plugins.greyrelease.jenkins.release.AgentWorkspace;
 import io.jenkins.plugins.greyrelease.jenkins.release.WorkspaceFiles;
 import io.jenkins.plugins.greyrelease.jenkins.release.WorkspaceLayers;
 import io.jenkins.plugins.greyrelease.jenkins.release.WorkspaceManifests;
+import io.jenkins.plugins.greyrelease.jenkins.stage.Ending;
 import io.jenkins.plugins.greyrelease.manifest.ConfigFiles;
 import io.jenkins.plugins.greyrelease.manifest.ManifestSet;
 import io.jenkins.plugins.greyrelease.manifest.ManifestSource;
@@ -42,6 +43,7 @@ import org.jenkinsci.plugins.workflow.graph.BlockEndNode;
 import org.jenkinsci.plugins.workflow.graph.FlowNode;
 import org.jenkinsci.plugins.workflow.steps.BodyExecution;
 import org.jenkinsci.plugins.workflow.steps.BodyExecutionCallback;
+import org.jenkinsci.plugins.workflow.steps.BodyInvoker;
 import org.jenkinsci.plugins.workflow.steps.EnvironmentExpander;
 import org.jenkinsci.plugins.workflow.steps.FlowInterruptedException;
 import org.jenkinsci.plugins.workflow.steps.StepContext;
@@ -67,8 +69,12 @@ record PipelineStepContext(StepContext context, String step) {
      * output of the branches is interleaved.
      */
     void log(Map<String, Object> arguments, String line) {
+        log(prefixed(arguments, line));
+    }
+
+    String prefixed(Map<String, Object> arguments, String line) {
         Object app = arguments.get("app");
-        log(app != null && isInParallel() ? "[" + app + "] " + line : line);
+        return app != null && isInParallel() ? "[" + app + "] " + line : line;
     }
 
     private boolean isInParallel() {
@@ -264,10 +270,19 @@ record PipelineStepContext(StepContext context, String step) {
     /** Starts an execution of the block, for {@link StepBlock}. */
     BodyExecution body(Map<String, String> environment, String label, BodyExecutionCallback callback)
             throws IOException, InterruptedException {
+        return body(context.newBodyInvoker(), environment, label, callback);
+    }
+
+    /**
+     * Starts the body of a nested step with this step's environment. The body therefore does not see the
+     * {@code STAGE_NAME} of a stage between the two steps.
+     */
+    BodyExecution body(
+            BodyInvoker invoker, Map<String, String> environment, String label, BodyExecutionCallback callback)
+            throws IOException, InterruptedException {
         EnvironmentExpander expander = EnvironmentExpander.merge(
                 context.get(EnvironmentExpander.class), EnvironmentExpander.constant(environment));
-        return context.newBodyInvoker()
-                .withContext(expander)
+        return invoker.withContext(expander)
                 .withDisplayName(label)
                 .withCallback(callback)
                 .start();
@@ -280,17 +295,25 @@ record PipelineStepContext(StepContext context, String step) {
      * @param stopped the cause that Jenkins gave when it stopped the step, or null
      */
     void finish(StepOutcome outcome, Throwable fromBlock, Throwable stopped) {
-        String message = Printable.entry(outcome.message());
-        switch (outcome.status()) {
-            case SUCCESS -> context.onSuccess(outcome.returned());
-            case UNSTABLE -> {
-                unstable(message);
-                context.onSuccess(outcome.returned());
-            }
-            case FAILURE -> context.onFailure(failureFor(message, false, fromBlock, stopped));
-            case ABORTED -> context.onFailure(failureFor(message, true, fromBlock, stopped));
-            case REFUSED, OPEN -> context.onFailure(new AbortException(message));
+        Ending ending = ending(outcome, fromBlock, stopped);
+        String warning = ending.warning();
+        if (warning != null) {
+            markUnstable(warning);
+            log(outcome.message());
         }
+        ending.complete(context);
+    }
+
+    /** Converts an outcome to the step's return value or exception. The parameters are those of {@link #finish}. */
+    static Ending ending(StepOutcome outcome, Throwable fromBlock, Throwable stopped) {
+        String message = Printable.entry(outcome.message());
+        return switch (outcome.status()) {
+            case SUCCESS -> new Ending(outcome.returned(), null, null);
+            case UNSTABLE -> new Ending(outcome.returned(), null, message);
+            case FAILURE -> Ending.failed(failureFor(message, false, fromBlock, stopped));
+            case ABORTED -> Ending.failed(failureFor(message, true, fromBlock, stopped));
+            case REFUSED, OPEN -> Ending.failed(new AbortException(message));
+        };
     }
 
     /**
@@ -322,12 +345,11 @@ record PipelineStepContext(StepContext context, String step) {
         }
     }
 
-    private void unstable(String message) {
+    void markUnstable(String message) {
         try {
             FlowNode node = context.get(FlowNode.class);
             node.addAction(new WarningAction(Result.UNSTABLE).withMessage(message));
             context.get(Run.class).setResult(Result.UNSTABLE);
-            context.get(TaskListener.class).getLogger().println(message);
         } catch (IOException | InterruptedException e) {
             LOGGER.log(Level.WARNING, e, () -> "Could not mark the run unstable: " + message);
         }

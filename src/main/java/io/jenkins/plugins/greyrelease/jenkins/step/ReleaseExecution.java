@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.jenkins.step;
 
+import edu.umd.cs.findbugs.annotations.CheckForNull;
 import hudson.AbortException;
 import hudson.model.Run;
 import io.jenkins.plugins.greyrelease.deploy.Programs;
@@ -8,9 +9,14 @@ import io.jenkins.plugins.greyrelease.jenkins.release.AgentWorkspace;
 import io.jenkins.plugins.greyrelease.jenkins.release.ManagedRelease;
 import io.jenkins.plugins.greyrelease.jenkins.release.ReleaseManager;
 import io.jenkins.plugins.greyrelease.jenkins.release.RunCallbacks;
+import io.jenkins.plugins.greyrelease.jenkins.stage.Ending;
+import io.jenkins.plugins.greyrelease.jenkins.stage.ReleaseStages;
+import io.jenkins.plugins.greyrelease.jenkins.stage.StagedCall;
+import io.jenkins.plugins.greyrelease.jenkins.stage.StagedRelease;
 import io.jenkins.plugins.greyrelease.manifest.ConfigFiles;
 import io.jenkins.plugins.greyrelease.manifest.ManifestSet;
 import io.jenkins.plugins.greyrelease.manifest.ManifestSource;
+import io.jenkins.plugins.greyrelease.release.ReleaseEvent;
 import io.jenkins.plugins.greyrelease.release.ReleaseHooks.Verdict;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
@@ -24,6 +30,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jenkinsci.plugins.workflow.graph.FlowNode;
+import org.jenkinsci.plugins.workflow.steps.BodyExecution;
+import org.jenkinsci.plugins.workflow.steps.BodyExecutionCallback;
 import org.jenkinsci.plugins.workflow.steps.StepContext;
 import org.jenkinsci.plugins.workflow.steps.StepExecution;
 
@@ -31,7 +39,7 @@ import org.jenkinsci.plugins.workflow.steps.StepExecution;
  * Executes a step that waits for a release. The release itself runs in the {@link ReleaseManager}. This class only lets
  * the release use the log, the workspace and the step's block. After a restart, it reattaches to the release.
  */
-final class ReleaseExecution extends StepExecution {
+final class ReleaseExecution extends StepExecution implements StagedRelease {
     private static final long serialVersionUID = 1L;
 
     private final String step;
@@ -45,6 +53,11 @@ final class ReleaseExecution extends StepExecution {
     /** The cause that Jenkins gave when it stopped the step, or null if the step was not stopped. */
     private volatile Throwable stopped;
 
+    /** Null if the release has no stages of its own, as in all pipelines that an older plugin version started. */
+    private ReleaseStages stages;
+    /** Whether the user gave no block. Set only if there are stages, because the step's body is then not that block. */
+    private boolean lacksBlock;
+
     private ReleaseExecution(StepContext context, String step, Map<String, Object> arguments) {
         super(context);
         this.step = step;
@@ -53,9 +66,36 @@ final class ReleaseExecution extends StepExecution {
 
     /** Creates an execution after merging the arguments with the job's defaults and validating them. */
     static ReleaseExecution of(GreyStep step, StepContext context) throws IOException, InterruptedException {
+        Optional<StagedCall> call = StagedCall.current();
+        if (call.isEmpty()) {
+            return validated(step, context, context.hasBody());
+        }
+        try {
+            ReleaseExecution execution = validated(step, context, call.get().hasBlock());
+            execution.lacksBlock = !call.get().hasBlock();
+            execution.stages = call.get().createStages(execution, execution.subject());
+            return execution;
+        } catch (AbortException e) {
+            // Fail inside a stage, because the viewers do not show the error of a step that has a block.
+            ReleaseExecution rejected =
+                    new ReleaseExecution(context, step.spec().name(), Map.of());
+            ReleaseStages stages = call.get().createStages(rejected, rejected.subject());
+            stages.end(Ending.failed(e));
+            rejected.stages = stages;
+            return rejected;
+        }
+    }
+
+    /** Returns the name of the app or release group, or the step's name if the arguments have neither. */
+    private String subject() {
+        return String.valueOf(arguments.getOrDefault("app", arguments.getOrDefault("name", step)));
+    }
+
+    private static ReleaseExecution validated(GreyStep step, StepContext context, boolean hasBlock)
+            throws IOException, InterruptedException {
         Map<String, Object> arguments =
                 JobDefaults.under(context.get(Run.class).getParent(), step.spec(), step.arguments());
-        Optional<String> blockError = step.spec().blockError(arguments, context.hasBody());
+        Optional<String> blockError = step.spec().blockError(arguments, hasBlock);
         if (blockError.isPresent()) {
             throw new AbortException(blockError.get());
         }
@@ -92,7 +132,20 @@ final class ReleaseExecution extends StepExecution {
     }
 
     private void startOrAttach() throws IOException, InterruptedException {
-        block.watchResults(getContext().get(FlowNode.class).getId());
+        ReleaseStages shown = stages;
+        if (shown == null) {
+            block.watchResults(getContext().get(FlowNode.class).getId());
+            attach();
+            return;
+        }
+        if (!shown.hasEnded()) {
+            block.forgetDeferred();
+            attach();
+        }
+        shown.open();
+    }
+
+    private void attach() throws IOException, InterruptedException {
         ReleaseBlocks.add(getContext(), block);
         StepSpec spec = StepCatalog.named(step).orElseThrow();
         ManagedRelease managed = ReleaseManager.get()
@@ -109,6 +162,9 @@ final class ReleaseExecution extends StepExecution {
     @Override
     public void stop(Throwable cause) {
         stopped = cause;
+        if (stages != null) {
+            stages.interrupted(cause);
+        }
         managedRelease()
                 .ifPresent(managed -> managed.command(
                         io.jenkins.plugins.greyrelease.release.Release.Command.ABORT, Interrupted.describe(cause)));
@@ -121,12 +177,37 @@ final class ReleaseExecution extends StepExecution {
                 .orElse("starting");
     }
 
+    @Override
+    public void log(StepContext target, String line) {
+        new PipelineStepContext(target, step).log(line);
+    }
+
+    @Override
+    public boolean startCheck(StepContext check, BodyExecutionCallback first) {
+        return block.startDeferred((environment, label, callback) -> {
+            block.watchResults(check.get(FlowNode.class).getId());
+            return pipeline().body(check.newBodyInvoker().withCallback(first), environment, label, callback);
+        });
+    }
+
     private Optional<ManagedRelease> managedRelease() {
         return Optional.ofNullable(undertaking).flatMap(ReleaseManager.get()::managed);
     }
 
     private void finish(StepOutcome outcome) {
-        pipeline().finish(outcome, block.failure().orElse(null), stopped);
+        Throwable fromBlock = block.failure().orElse(null);
+        ReleaseStages shown = stages;
+        if (shown == null) {
+            pipeline().finish(outcome, fromBlock, stopped);
+            return;
+        }
+        Ending ending = PipelineStepContext.ending(outcome, fromBlock, stopped);
+        String warning = ending.warning();
+        if (warning != null) {
+            pipeline().markUnstable(warning);
+            shown.log(outcome.message());
+        }
+        shown.end(ending);
     }
 
     private PipelineStepContext pipeline() {
@@ -137,7 +218,20 @@ final class ReleaseExecution extends StepExecution {
     private final class Waiting implements RunCallbacks {
         @Override
         public void log(String line) {
-            pipeline().log(arguments, line);
+            if (stages == null) {
+                pipeline().log(arguments, line);
+            } else {
+                stages.log(pipeline().prefixed(arguments, line));
+            }
+        }
+
+        @Override
+        public void log(ReleaseEvent event, String line) {
+            if (stages == null) {
+                log(line);
+            } else {
+                stages.log(event, pipeline().prefixed(arguments, line));
+            }
         }
 
         @Override
@@ -167,9 +261,19 @@ final class ReleaseExecution extends StepExecution {
 
         @Override
         public CompletableFuture<Verdict> block(Map<String, String> environment, String label) {
-            return getContext().hasBody()
-                    ? block.run(pipeline()::body, environment, label)
+            return getContext().hasBody() && !lacksBlock
+                    ? block.run(this::startBlock, environment, label)
                     : CompletableFuture.completedFuture(ReleaseRun.NOT_ASKED_FOR);
+        }
+
+        @CheckForNull
+        private BodyExecution startBlock(Map<String, String> environment, String label, BodyExecutionCallback callback)
+                throws IOException, InterruptedException {
+            if (stages == null) {
+                return pipeline().body(environment, label, callback);
+            }
+            stages.requestCheck(environment);
+            return null;
         }
 
         @Override

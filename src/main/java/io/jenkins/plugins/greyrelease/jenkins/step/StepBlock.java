@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.jenkins.step;
 
+import edu.umd.cs.findbugs.annotations.CheckForNull;
 import hudson.model.Result;
 import io.jenkins.plugins.greyrelease.release.BuildMark;
 import io.jenkins.plugins.greyrelease.release.ReleaseHooks.Verdict;
@@ -41,6 +42,7 @@ final class StepBlock implements Serializable {
     /** The environment variables of the block's current execution, or null if the block is not running. */
     private LinkedHashMap<String, String> environment;
 
+    /** Null if the block is not running, or if its start was deferred. */
     private BodyExecution body;
     /** Whether the result of the current execution is no longer needed. */
     private boolean unwanted;
@@ -70,9 +72,12 @@ final class StepBlock implements Serializable {
 
     private transient CompletableFuture<Verdict> asked;
     private transient Runnable next;
+    private transient String deferredLabel;
 
     /** Starts an execution of the block in the pipeline. */
     interface Starter {
+        /** @return null to defer the start until {@link #startDeferred} is called */
+        @CheckForNull
         BodyExecution start(Map<String, String> environment, String label, BodyExecutionCallback callback)
                 throws IOException, InterruptedException;
     }
@@ -101,6 +106,35 @@ final class StepBlock implements Serializable {
             interrupt();
         }
         return verdict;
+    }
+
+    /**
+     * Starts the execution that an earlier starter has deferred.
+     *
+     * @return false if no execution is waiting, or if it could not be started. The release then has its verdict
+     */
+    synchronized boolean startDeferred(Starter starter) {
+        if (!isDeferred()) {
+            return false;
+        }
+        try {
+            body = starter.start(environment, deferredLabel, new Ended(this));
+            return true;
+        } catch (IOException | InterruptedException | IllegalStateException e) {
+            ended(e, null);
+            return false;
+        }
+    }
+
+    /** Forgets an execution that had not started before a restart. The release requests it again if it is needed. */
+    synchronized void forgetDeferred() {
+        if (isDeferred() && asked == null) {
+            environment = null;
+        }
+    }
+
+    private boolean isDeferred() {
+        return environment != null && body == null;
     }
 
     /**
@@ -162,6 +196,7 @@ final class StepBlock implements Serializable {
             unwanted = false;
             unheard = null;
             asked = verdict;
+            deferredLabel = label;
             body = starter.start(environment, label, new Ended(this));
         } catch (IOException | InterruptedException | IllegalStateException e) {
             environment = null;
@@ -183,6 +218,8 @@ final class StepBlock implements Serializable {
             if (body != null) {
                 body.cancel(new FlowInterruptedException(
                         Result.ABORTED, false, new Interrupted(StopCauses.CHECK_NOT_NEEDED)));
+            } else {
+                ended(null, null);
             }
         }
     }
