@@ -73,8 +73,9 @@ class PomConsistencyTest {
             central.add(each.substring(0, each.indexOf(':')));
         }
 
-        Set<String> jenkins =
-                texts(this.jenkins, "/project/dependencies/dependency[not(scope) and not(version) and " + condition + "]/artifactId");
+        Set<String> jenkins = texts(
+                this.jenkins,
+                "/project/dependencies/dependency[not(scope) and not(version) and " + condition + "]/artifactId");
 
         assertThat(jenkins).isEqualTo(central);
     }

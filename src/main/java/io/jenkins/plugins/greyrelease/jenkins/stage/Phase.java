@@ -20,9 +20,17 @@ final class Phase implements Serializable {
         RESULT
     }
 
+    /** The state of a batch. */
+    enum Progress {
+        STARTING,
+        CHECKING,
+        /** The batch has passed or failed. */
+        JUDGED
+    }
+
     final Kind kind;
     /** Counted from 1; 0 unless the phase is a batch. */
-    final int batch;
+    int batch;
 
     final LinkedHashSet<String> clusters = new LinkedHashSet<>();
     /** The log lines that have not been written yet. */
@@ -30,18 +38,29 @@ final class Phase implements Serializable {
 
     /** The stage's name without the app or the clusters, such as {@code batch 1/3}. */
     String title;
-    /** Whether the release has requested a check of this batch. */
-    boolean isReached;
+
+    Progress progress = Progress.STARTING;
     /** Whether the release has requested a check that has not started yet. */
     boolean isCheckDue;
-    /** The error of the stage, or null. It never quotes the release, because Jenkins masks secrets only in logs. */
+
+    boolean hasRunCheck;
+    /**
+     * The error of the stage, or null. The last stage uses it only if the step fails. It never quotes the release,
+     * because Jenkins masks secrets only in logs.
+     */
     @CheckForNull
     String failure;
 
-    Phase(Kind kind, int batch, String title) {
+    Phase(Kind kind, String title) {
         this.kind = kind;
-        this.batch = batch;
         this.title = title;
+    }
+
+    void assign(int number, List<String> names) {
+        batch = number;
+        title = "batch " + number;
+        clusters.clear();
+        clusters.addAll(names);
     }
 
     /**
@@ -62,7 +81,7 @@ final class Phase implements Serializable {
     String activity() {
         return switch (kind) {
             case PREFLIGHT -> "Preflight and plan";
-            case BATCH -> isReached && !isCheckDue ? "After the check" : "Start the new pods";
+            case BATCH -> hasRunCheck ? "After the check" : "Start the new pods";
             case ROLLBACK -> "Restore the old version";
             case RESULT -> "Result of the release";
         };

@@ -158,7 +158,10 @@ public final class ReleaseStages implements Serializable {
             if (end.warning() != null) {
                 step.mark(Result.UNSTABLE);
             }
-            close(step, end.failure());
+            Throwable failure = end.failure();
+            boolean isExplained =
+                    failure != null && phase.failure != null && !(failure instanceof FlowInterruptedException);
+            close(step, isExplained ? new AbortException(phase.failure) : failure);
         }
     }
 
@@ -176,6 +179,7 @@ public final class ReleaseStages implements Serializable {
     boolean check(StepContext step) {
         synchronized (this) {
             phases.shown().isCheckDue = false;
+            phases.shown().hasRunCheck = true;
             isChecking = true;
             update();
         }

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 class StepBlockTest {
     private static final Map<String, String> FIRST = Map.of("GREY_BATCH", "1");
     private static final Map<String, String> SECOND = Map.of("GREY_BATCH", "2");
+    private static final StepBlock.Starter DEFERRING = (environment, label, callback) -> null;
 
     private final FakeBodies bodies = new FakeBodies();
     private final StepBlock block = new StepBlock();
@@ -25,6 +26,46 @@ class StepBlockTest {
 
         assertThat(verdict).isCompletedWithValue(new Verdict.Passed());
         assertThat(block.failure()).isEmpty();
+    }
+
+    @Test
+    void deferredBlockStartsOnceAndGivesTheVerdict() {
+        CompletableFuture<Verdict> verdict = block.run(DEFERRING, FIRST, "one");
+
+        assertThat(block.startDeferred(bodies)).isTrue();
+        assertThat(block.startDeferred(bodies)).isFalse();
+        bodies.running().onSuccess(null, null);
+
+        assertThat(bodies.labels).containsExactly("one");
+        assertThat(verdict).isCompletedWithValue(new Verdict.Passed());
+    }
+
+    @Test
+    void deferredBlockDoesNotStartAfterItsCheckWasCancelled() {
+        block.run(DEFERRING, FIRST, "one").cancel(false);
+
+        assertThat(block.startDeferred(bodies)).isFalse();
+        assertThat(block.batch()).isEmpty();
+    }
+
+    @Test
+    void deferredBlockThatCannotStartFailsTheCheck() {
+        CompletableFuture<Verdict> verdict = block.run(DEFERRING, FIRST, "one");
+        bodies.broken = true;
+
+        assertThat(block.startDeferred(bodies)).isFalse();
+        assertThat(verdict).isCompletedWithValue(new Verdict.Rejected("the run is gone"));
+    }
+
+    @Test
+    void blockThatWasDeferredBeforeARestartIsRequestedAgain() {
+        block.run(DEFERRING, FIRST, "one");
+        StepBlock restarted = FakeBodies.copy(block);
+
+        restarted.forgetDeferred();
+        restarted.run(bodies, FIRST, "one");
+
+        assertThat(bodies.labels).containsExactly("one");
     }
 
     @Test
