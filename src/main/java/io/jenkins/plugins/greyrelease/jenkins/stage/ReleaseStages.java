@@ -239,6 +239,10 @@ public final class ReleaseStages implements Serializable {
     private synchronized void finish(Ending end) {
         isFinished = true;
         update();
+        Throwable failure = end.failure();
+        if (failure != null) {
+            release.markFailed(failure);
+        }
         end.complete(release.getContext());
     }
 

@@ -14,6 +14,9 @@ public interface StagedRelease extends Serializable {
     /** Aborts the release. The step ends when the release has ended. */
     void stop(Throwable cause);
 
+    /** Lets the viewers show that the stage around the release step has failed. The build result does not change. */
+    void markFailed(Throwable failure);
+
     /** Writes a line to the log of a step. */
     void log(StepContext step, String line);
 

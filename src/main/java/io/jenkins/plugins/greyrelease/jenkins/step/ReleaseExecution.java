@@ -9,6 +9,7 @@ import io.jenkins.plugins.greyrelease.jenkins.release.AgentWorkspace;
 import io.jenkins.plugins.greyrelease.jenkins.release.ManagedRelease;
 import io.jenkins.plugins.greyrelease.jenkins.release.ReleaseManager;
 import io.jenkins.plugins.greyrelease.jenkins.release.RunCallbacks;
+import io.jenkins.plugins.greyrelease.jenkins.stage.EnclosingStage;
 import io.jenkins.plugins.greyrelease.jenkins.stage.Ending;
 import io.jenkins.plugins.greyrelease.jenkins.stage.ReleaseStages;
 import io.jenkins.plugins.greyrelease.jenkins.stage.StagedCall;
@@ -175,6 +176,11 @@ final class ReleaseExecution extends StepExecution implements StagedRelease {
         return managedRelease()
                 .map(managed -> managed.app() + ": " + managed.status().replace("\n", "; "))
                 .orElse("starting");
+    }
+
+    @Override
+    public void markFailed(Throwable failure) {
+        EnclosingStage.markFailed(getContext(), failure);
     }
 
     @Override

@@ -21,6 +21,7 @@ final class FakePipeline implements StagedRelease {
     final List<Throwable> stops = new ArrayList<>();
     Throwable lastError;
     String name;
+    boolean isMarkedFailed;
 
     private BodyExecutionCallback requested;
     private BodyExecutionCallback stage;
@@ -92,6 +93,11 @@ final class FakePipeline implements StagedRelease {
     public void stop(Throwable cause) {
         stops.add(cause);
         stages.interrupted(cause);
+    }
+
+    @Override
+    public void markFailed(Throwable failure) {
+        isMarkedFailed = true;
     }
 
     @Override

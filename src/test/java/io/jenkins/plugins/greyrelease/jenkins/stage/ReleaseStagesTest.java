@@ -42,6 +42,7 @@ class ReleaseStagesTest {
                         "cart: result [ended]");
         assertThat(pipeline.release.value).isEqualTo("result");
         assertThat(pipeline.release.lines).isEmpty();
+        assertThat(pipeline.isMarkedFailed).isFalse();
         assertThat(pipeline.stops).isEmpty();
     }
 
@@ -63,6 +64,7 @@ class ReleaseStagesTest {
                         "cart: result [ended] failed");
         assertThat(pipeline.lastError).hasMessageNotContaining("123");
         assertThat(pipeline.release.failure).isSameAs(thrown);
+        assertThat(pipeline.isMarkedFailed).isTrue();
         assertThat(pipeline.stops).isEmpty();
     }
 
