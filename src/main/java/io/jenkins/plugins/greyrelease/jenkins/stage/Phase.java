@@ -77,11 +77,11 @@ final class Phase implements Serializable {
         return more > 0 ? named + " and " + more + " more" : named;
     }
 
-    /** Returns the label of the step that shows the next lines. */
+    /** Returns the label of the step that shows the next lines. It names the batch, because Blue Ocean can hide the stage. */
     String activity() {
         return switch (kind) {
             case PREFLIGHT -> "Preflight and plan";
-            case BATCH -> hasRunCheck ? "After the check" : "Start the new pods";
+            case BATCH -> (hasRunCheck ? "Finish" : "Start") + " batch " + batch + " in " + describe(clusters);
             case ROLLBACK -> "Restore the old version";
             case RESULT -> "Result of the release";
         };

@@ -8,11 +8,8 @@ interface ProgressLog {
 
     StepContext context();
 
-    /** Sets the step's label, unless the step got one before a restart. */
-    void label(String label);
-
-    /** Renames the enclosing stage. The clusters and the number of batches are not all known when a stage opens. */
-    void nameStage(String name);
+    /** Names the stage and this step. The names change, because not all details are known when a stage opens. */
+    void label(String stageName, String stepName);
 
     /** Sets the result that viewers show for the step and its stage. The build result does not change. */
     void mark(Result result);

@@ -66,18 +66,15 @@ public final class ReleaseProgressStep extends Step {
 
     private record Nodes(StepContext context, FlowNode step) implements ProgressLog {
         @Override
-        public void label(String label) {
-            if (step.getAction(LabelAction.class) == null) {
-                step.addAction(new LabelAction(label));
-            }
+        public void label(String stageName, String stepName) {
+            setLabel(step.getEnclosingBlocks().get(0), stageName);
+            setLabel(step, stepName);
         }
 
-        @Override
-        public void nameStage(String name) {
-            FlowNode stage = step.getEnclosingBlocks().get(0);
-            LabelAction label = stage.getAction(LabelAction.class);
-            if (label != null && !name.equals(label.getDisplayName())) {
-                stage.addOrReplaceAction(new LabelAction(name));
+        private static void setLabel(FlowNode node, String name) {
+            LabelAction label = node.getAction(LabelAction.class);
+            if (label == null || !name.equals(label.getDisplayName())) {
+                node.addOrReplaceAction(new LabelAction(name));
             }
         }
 

@@ -132,7 +132,6 @@ public final class ReleaseStages implements Serializable {
      */
     synchronized boolean show(ProgressLog step) {
         progress = step;
-        step.label(phases.shown().activity());
         update();
         return progress == null;
     }
@@ -147,7 +146,7 @@ public final class ReleaseStages implements Serializable {
         }
         Phase phase = phases.shown();
         phase.takeLines().forEach(line -> release.log(step.context(), line));
-        step.nameStage(phase.name(app));
+        step.label(phase.name(app), phase.activity());
         if (phase.isCheckDue) {
             progress = null;
             step.context().onSuccess(true);

@@ -142,11 +142,8 @@ final class FakePipeline implements StagedRelease {
         }
 
         @Override
-        public void label(String label) {}
-
-        @Override
-        public void nameStage(String newName) {
-            name = newName;
+        public void label(String stageName, String stepName) {
+            name = stageName;
         }
 
         @Override
