@@ -77,7 +77,7 @@ final class Phase implements Serializable {
         return more > 0 ? named + " and " + more + " more" : named;
     }
 
-    /** Returns the label of the step that shows the next lines. It names the batch, because Blue Ocean can hide the stage. */
+    /** The label of the step that shows the log. It names the batch, because Blue Ocean can hide the stage. */
     String activity() {
         return switch (kind) {
             case PREFLIGHT -> "Preflight and plan";

@@ -78,7 +78,7 @@ public final class ReleaseStages implements Serializable {
         update();
     }
 
-    /** Reports that the release waits for a check. {@link StagedRelease#startCheck} is called when the stage is ready. */
+    /** Requests a check. {@link StagedRelease#startCheck} is called when the stage is ready. */
     public synchronized void requestCheck(Map<String, String> environment) {
         phases.requestCheck(environment);
         update();
@@ -171,7 +171,8 @@ public final class ReleaseStages implements Serializable {
     }
 
     /**
-     * Runs the check that is due as the body of a step. That step always succeeds, because the release judges the check.
+     * Runs the check that is due as the body of a step. That step always succeeds, because the release judges the
+     * check.
      *
      * @return whether the step has already ended
      */

@@ -245,25 +245,23 @@ record PipelineStepContext(StepContext context, String step) {
     /** Saves the step's state with the run. A failure is logged, and the future still completes normally. */
     CompletableFuture<Void> save() {
         CompletableFuture<Void> done = new CompletableFuture<>();
-        Futures.addCallback(
-                context.saveState(),
-                new FutureCallback<Void>() {
-                    @Override
-                    public void onSuccess(Void saved) {
-                        done.complete(null);
-                    }
+        FutureCallback<Void> callback = new FutureCallback<>() {
+            @Override
+            public void onSuccess(Void saved) {
+                done.complete(null);
+            }
 
-                    @Override
-                    public void onFailure(Throwable cause) {
-                        LOGGER.log(
-                                Level.WARNING,
-                                cause,
-                                () -> "Could not save the state that " + step
-                                        + " needs to resume after a Jenkins restart (" + context + ")");
-                        done.complete(null);
-                    }
-                },
-                MoreExecutors.directExecutor());
+            @Override
+            public void onFailure(Throwable cause) {
+                LOGGER.log(
+                        Level.WARNING,
+                        cause,
+                        () -> "Could not save the state that " + step + " needs to resume after a Jenkins restart ("
+                                + context + ")");
+                done.complete(null);
+            }
+        };
+        Futures.addCallback(context.saveState(), callback, MoreExecutors.directExecutor());
         return done;
     }
 
