@@ -94,6 +94,8 @@ class DryRunTest {
         CommandHabitsTest.commands()
                 .filter(command -> command.findOption("--dry-run") != null)
                 .map(CommandHabitsTest::name)
+                // This command writes only files. InitCommandTest covers its dry run.
+                .filter(name -> !name.equals("init"))
                 .forEach(name -> assertThat(cases()).as(name).anyMatch(each -> each.line()
                         .startsWith(name + " ")));
     }
