@@ -39,16 +39,30 @@ final class ReleaseSteps {
 
     /** A step that runs a release. */
     static final class Releasing extends Hosted {
+        private final boolean isForTask;
+
         Releasing(StepSpec step, StepHost.Factory hosts) {
+            this(step, hosts, false);
+        }
+
+        private Releasing(StepSpec step, StepHost.Factory hosts, boolean isForTask) {
             super(step, hosts);
+            this.isForTask = isForTask;
+        }
+
+        /** Runs the release of a task such as {@code capacityAdvice}, whose block is optional. */
+        static Releasing forTask(StepHost.Factory hosts) {
+            return new Releasing(StepCatalog.CANARY_BATCH, hosts, true);
         }
 
         @Override
         void start(StepContext context, Map<String, Object> given, StepHost host) {
             context.checksNothing();
-            step.blockError(given, host.hasBlock()).ifPresent(reason -> {
-                throw new RefusedException(reason);
-            });
+            if (!isForTask) {
+                step.blockError(given, host.hasBlock()).ifPresent(reason -> {
+                    throw new RefusedException(reason);
+                });
+            }
             ToolArgument.checkPipeline(step, given);
             ReleaseRequest request = ReleaseRequest.of(step, UnknownFiles.replaced(context, step, given));
             host.beforeRequest(request);

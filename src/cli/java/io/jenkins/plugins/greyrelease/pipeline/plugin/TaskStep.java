@@ -27,7 +27,7 @@ final class TaskStep extends PluginStep {
         StepTask task = StepCatalog.task(step, given)
                 .orElseThrow(() -> new IllegalArgumentException(step.name() + " is a release step, not a task"));
         if (task.canaryBatch().isPresent()) {
-            new ReleaseSteps.Releasing(StepCatalog.CANARY_BATCH, hosts)
+            ReleaseSteps.Releasing.forTask(hosts)
                     .start(context, task.canaryBatch().get(), body);
             return;
         }
