@@ -196,6 +196,8 @@ class ExitCodesTest {
                 command("freeze list FLEET_OPTIONS").wholeFleet(),
                 command("freeze override FLEET_OPTIONS --app {namespace}/{app} --reason INC-42"),
                 command("load-classes").coveredBy("creates its own simulated clusters, and takes no input"),
+                command("init").coveredBy("contacts no cluster. InitCommandTest checks its bad input"),
+                command("version").coveredBy("reads no input, and contacts no cluster"),
                 command("completion").coveredBy("prints a script, and contacts no cluster"),
                 command("help").coveredBy("prints text, and contacts no cluster"));
     }

@@ -122,6 +122,8 @@ class ExamplesTest {
                                     && (file.matches(".*(\\.Jenkinsfile|/rehearsal\\.yaml)")
                                             || read.indexOf(file) >= 0
                                             || read.indexOf(Path.of(file).getParent() + "'") >= 0)
+                            // InitCommandTest and testbed/tutorials release this app.
+                            || file.equals("examples/tutorial/k8s/hello.yaml")
                             || file.equals(LIBRARY + "/vars/releaseService.groovy")
                             || file.equals(FLEET.resolve("fleet.yaml").toString())
                             || file.equals(FLEET.resolve("registries.yaml").toString())
