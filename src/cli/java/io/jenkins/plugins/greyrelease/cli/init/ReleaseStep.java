@@ -130,17 +130,16 @@ record ReleaseStep(Workload app, String image, List<String> arguments, Set<Strin
                 #!/bin/sh
                 # Commits $GREY_IMAGE, which is the previous image in a rollback. Needs a checked-out branch that it can push.
                 set -eu
-                set -- %s
+                set -- {files}
                 git pull --rebase --autostash
                 for file; do
-                    sed -E -i.bak "s#image: %s([:@][^ ]*)?( |\\$)#image: $GREY_IMAGE\\\\2#" "$file"
+                    sed -E -i.bak "s#image: {repository}([:@][^ ]*)?( |\\$)#image: $GREY_IMAGE\\\\2#" "$file"
                     rm "$file.bak"
                 done
                 git diff --quiet HEAD -- "$@" || git commit --message "Deploy $GREY_IMAGE" -- "$@"
                 git push
-                """.formatted(
-                        files.stream().map(ResumeHint::quoted).collect(Collectors.joining(" ")),
-                        app.repository().replace(".", "[.]"));
+                """.replace("{repository}", app.repository().replace(".", "[.]"))
+                .replace("{files}", files.stream().map(ResumeHint::quoted).collect(Collectors.joining(" ")));
     }
 
     /** A default image would override the manifests, and undo a later change of their image. */

@@ -42,6 +42,8 @@ public final class FileOptions {
                     "App to release, as [NAMESPACE/]NAME, or an existing Jenkinsfile to run. The Jenkinsfile's release steps modify real clusters, and its 'sh' steps run on this machine.")
     private Path jenkinsfile;
 
+    private boolean isApp;
+
     @Option(
             names = "--directory",
             paramLabel = "DIR",
@@ -75,7 +77,7 @@ public final class FileOptions {
     private List<String> skipped = List.of();
 
     public boolean given() {
-        return jenkinsfile != null;
+        return jenkinsfile != null && !isApp;
     }
 
     /** Returns the argument if it names an app instead of a file. It then no longer counts as a Jenkinsfile. */
@@ -87,7 +89,7 @@ public final class FileOptions {
         if (!AppOption.isApp(text)) {
             return Optional.empty();
         }
-        jenkinsfile = null;
+        isApp = true;
         return Optional.of(text);
     }
 

@@ -16,6 +16,7 @@ import io.jenkins.plugins.greyrelease.jenkins.release.ReleaseManager;
 import io.jenkins.plugins.greyrelease.release.ReleaseStatus;
 import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.util.List;
+import java.util.Optional;
 import jenkins.model.Jenkins;
 
 /** Finds the releases in progress that the current user may view, and what they wait for. */
@@ -40,12 +41,14 @@ final class ReleaseCards {
     private static ReleaseCard card(ManagedRelease managed, RunVisibility runs) {
         ReleaseView view = ReleaseViews.of(managed, RunNames.link(managed.runId()));
         String runUrl = ".." + RunNames.url(managed.runId());
-        Run<?, ?> run = managed.withoutRun() ? null : Run.fromExternalizableId(managed.runId());
+        Optional<Run<?, ?>> run = managed.withoutRun()
+                ? Optional.empty()
+                : Optional.ofNullable(Run.fromExternalizableId(managed.runId()));
         return new ReleaseCard(
                 view,
-                run == null ? Tab.WITHOUT_RUN.url() + "#grey-" + managed.id() : runUrl + "grey-release/",
+                run.isEmpty() ? Tab.WITHOUT_RUN.url() + "#grey-" + managed.id() : runUrl + "grey-release/",
                 runs.allows(view.describe().text()) ? view.describe() : Message.NONE,
-                run == null ? List.of() : questions(run, runUrl, view.picture()),
+                run.map(each -> questions(each, runUrl, view.picture())).orElse(List.of()),
                 ReleasesWithoutRun.hasPermission(managed, GreyPermissions.CONTROL));
     }
 

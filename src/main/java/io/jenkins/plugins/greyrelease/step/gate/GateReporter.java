@@ -37,7 +37,7 @@ final class GateReporter {
         ended(verdict.state(), verdict.state() == State.INCONCLUSIVE ? verdict.reason() : "");
     }
 
-    private void report(State state, String reason) {
+    private synchronized void report(State state, String reason) {
         if (hasEnded) {
             return;
         }
