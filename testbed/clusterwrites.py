@@ -6,6 +6,7 @@ defines everything that is left out of the comparison.
 from __future__ import annotations
 
 import difflib
+import itertools
 import json
 import re
 from collections.abc import Iterable, Iterator
@@ -38,7 +39,7 @@ def describe(log: str) -> list[str]:
     members = sorted({write['name'] for write in writes if 'grey-release/group' in json.dumps(write['after'])})
     for place in sorted({_place(write, followers, members) for write in writes}):
         own = [write for write in writes if _place(write, followers, members) == place]
-        lines += _changes([write for write in own if not _is_history(write)])
+        lines += _changes(_with_sorted_pods([write for write in own if not _is_history(write)]))
         lines += _replica_turns(own)
         # Events are appended in the background, so only the last state of a history is independent of timing
         histories = {_title(write): {**write, 'before': None} for write in own if _is_history(write)}
@@ -116,6 +117,12 @@ def _selector(write: dict[str, Any]) -> str:
 
 def _title(write: dict[str, Any]) -> str:
     return f'[{write["cluster"]}] {write["kind"]} {write["namespace"] or ""}/{write["name"]}'
+
+
+def _with_sorted_pods(writes: list[dict[str, Any]]) -> list[dict[str, Any]]:
+    """A release deletes several pods of a DaemonSet at once, so those writes arrive in any order."""
+    runs = itertools.groupby(writes, key=lambda write: write['kind'] == 'Pod')
+    return [write for are_pods, run in runs for write in (sorted(run, key=_title) if are_pods else run)]
 
 
 def _changes(writes: list[dict[str, Any]]) -> Iterator[str]:
