@@ -16,4 +16,10 @@
     <Method name="reached"/>
     <Bug pattern="SF_SWITCH_NO_DEFAULT"/>
   </Match>
+  <!-- The arguments are used only before the step starts, and need not be serializable -->
+  <Match>
+    <Class name="io.jenkins.plugins.greyrelease.jenkins.stage.StagedCall"/>
+    <Field name="arguments"/>
+    <Bug pattern="SE_TRANSIENT_FIELD_NOT_RESTORED"/>
+  </Match>
 </FindBugsFilter>

@@ -37,13 +37,15 @@ final class GateReporter {
         ended(verdict.state(), verdict.state() == State.INCONCLUSIVE ? verdict.reason() : "");
     }
 
-    private synchronized void report(State state, String reason) {
+    private void report(State state, String reason) {
         if (hasEnded) {
             return;
         }
+        Message ofNew = newVersion;
+        Message ofOld = oldVersion;
         host.batch().ifPresent(batch -> {
             GateResult.Gate gate = new GateResult.Gate(step, subject, batch.app(), batch.clusters(), batch.batch());
-            GateResult result = new GateResult(gate, state, newVersion, oldVersion, reason);
+            GateResult result = new GateResult(gate, state, ofNew, ofOld, reason);
             // After a restart, a gate can end before its release has resumed. Only its verdict is worth waiting for.
             if (state == State.MEASURING) {
                 host.enclosingRelease().ifPresent(release -> release.notes().report(result));
