@@ -30,8 +30,17 @@ class CommandHabitsTest {
     private static final String FROM_FILE = "reads its apps and namespaces from files";
 
     /** The commands that have none of the habits. An entry also covers the subcommands. */
-    private static final Map<String, String> WITHOUT_HABITS =
-            Map.of("bench", BENCH, "version", "concerns no app and no cluster", "completion", TEXT, "help", TEXT, "load-classes", "is run only by the launcher");
+    private static final Map<String, String> WITHOUT_HABITS = Map.of(
+            "bench",
+            BENCH,
+            "version",
+            "concerns no app and no cluster",
+            "completion",
+            TEXT,
+            "help",
+            TEXT,
+            "load-classes",
+            "is run only by the launcher");
 
     @TempDir
     Path directory;
