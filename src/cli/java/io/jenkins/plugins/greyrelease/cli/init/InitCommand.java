@@ -5,6 +5,7 @@ import io.jenkins.plugins.greyrelease.cli.option.BaseCommand;
 import io.jenkins.plugins.greyrelease.cli.option.CompletionCandidates;
 import io.jenkins.plugins.greyrelease.cli.option.DryRunOption;
 import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
+import io.jenkins.plugins.greyrelease.cli.option.FleetOptions;
 import io.jenkins.plugins.greyrelease.cli.option.OutputOption;
 import io.jenkins.plugins.greyrelease.cli.option.TextFiles;
 import io.jenkins.plugins.greyrelease.deploy.LocalPrograms;
@@ -173,9 +174,7 @@ public final class InitCommand extends BaseCommand {
     }
 
     private Targets targets(Path fleetFile) throws IOException {
-        Kubeconfigs kubeconfigs = kubeconfig != null
-                ? new Kubeconfigs(List.of(kubeconfig))
-                : Kubeconfigs.of(System.getenv(), Path.of(System.getProperty("user.home")));
+        Kubeconfigs kubeconfigs = FleetOptions.kubeconfigs(kubeconfig);
         if (Files.exists(fleetFile) && !contexts.isEmpty()) {
             throw usageError("--context cannot be used, because " + fleetFile
                     + " already defines the clusters. Edit that file, or delete it");

@@ -301,6 +301,11 @@ public final class FleetOptions {
     }
 
     private Kubeconfigs kubeconfigs() {
+        return kubeconfigs(kubeconfig);
+    }
+
+    /** @param kubeconfig the value of {@code --kubeconfig}, or null to use the same files as kubectl */
+    public static Kubeconfigs kubeconfigs(Path kubeconfig) {
         return kubeconfig != null
                 ? new Kubeconfigs(List.of(kubeconfig))
                 : Kubeconfigs.of(System.getenv(), Path.of(System.getProperty("user.home")));
