@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * A release that waits for a freeze, or is rolling back from such a wait. It could keep its lock for days, so a
  * failover rolls it back.
  *
- * @param group the ID of the release group; empty if there is none
+ * @param group the ID of the release group; empty for a single release
  * @param app the app that receives the release's commands. In a release of several workloads, it can differ from the
  *     app that is moved
  * @param cluster a cluster in which the release has locked the app

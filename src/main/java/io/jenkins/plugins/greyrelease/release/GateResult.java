@@ -7,8 +7,8 @@ import java.util.List;
  * The measurements and the verdict of a gate in the check of a batch. Runs store the result as JSON, so never rename a
  * component or a constant.
  *
- * @param newVersion the measurements of the new version; empty if there are none
- * @param oldVersion the measurements of the old version; empty if there are none
+ * @param newVersion the measurements of the new version; empty if nothing was measured
+ * @param oldVersion the measurements of the old version; empty if nothing was measured
  * @param reason explains a verdict that the measurements do not explain; otherwise empty
  */
 public record GateResult(Gate gate, State state, Message newVersion, Message oldVersion, String reason) {

@@ -31,7 +31,7 @@ public record ReleaseOutline(List<Member> members) {
      *
      * @param stage the stage in a release group, counted from 1; 0 outside a group
      * @param image the new version
-     * @param routing describes the rules that select requests regardless of the share; empty if there are none
+     * @param routing describes the rules that select requests regardless of the share; empty without such rules
      */
     public record Member(String app, int stage, String image, String routing, List<Course> courses) {
         public Member {
@@ -90,7 +90,7 @@ public record ReleaseOutline(List<Member> members) {
      * @param byPods whether the share is estimated from the ready pods, because no route sets it
      */
     public record Share(double fraction, boolean byPods) {
-        /** @param routed the share that routes or a switched Service set; null if there is none */
+        /** @param routed the share that routes or a switched Service set; null if neither sets a share */
         public static Share of(ClusterStatus status, @CheckForNull Double routed) {
             int ready = status.oldReady() + status.newReady();
             return switch (status.part()) {

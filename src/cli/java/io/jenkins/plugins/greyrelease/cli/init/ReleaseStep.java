@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
  * @param image the default of the parameter {@code IMAGE}; empty if the Jenkinsfile sets no image
  * @param arguments the Groovy arguments that say how the app is deployed
  * @param kinds the kinds of all workloads that the release can change
- * @param commitScript the text of the script for {@code gitops}; empty if there is none
+ * @param commitScript the text of the script for {@code gitops}; empty without GitOps
  */
 record ReleaseStep(Workload app, String image, List<String> arguments, Set<String> kinds, String commitScript) {
 

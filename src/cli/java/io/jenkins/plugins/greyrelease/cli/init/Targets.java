@@ -23,7 +23,7 @@ record Targets(List<Target> clusters, String namespace) {
     /**
      * One cluster.
      *
-     * @param context the kubeconfig context; empty if there is none
+     * @param context the kubeconfig context; empty if it is unknown
      * @param server the URL of the API server; empty if it is unknown
      */
     record Target(String name, String context, String server, Optional<String> caCertificate) {}

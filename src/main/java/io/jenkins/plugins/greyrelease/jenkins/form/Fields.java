@@ -57,7 +57,7 @@ public final class Fields {
                 && controls.stream().map(Control::getName).toList().containsAll(map.keySet());
     }
 
-    /** Returns the part of a value that a control shows, or null if there is none. */
+    /** Returns the part of a value that a control shows, or null if that part is missing. */
     public @CheckForNull Object part(@CheckForNull Object value, Control control) {
         return value != null && split.apply(value) instanceof Map<?, ?> map ? map.get(control.getName()) : null;
     }
