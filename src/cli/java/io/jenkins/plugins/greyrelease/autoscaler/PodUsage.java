@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.jenkins.plugins.greyrelease.capacity.UsageSample;
 import io.jenkins.plugins.greyrelease.kube.PodResources;
 import java.math.BigDecimal;
 import java.time.Instant;
@@ -28,7 +29,7 @@ final class PodUsage {
     /** Returns a reading of the pods' CPU usage in millicores, or of their memory usage in bytes. */
     static MetricReading of(ScalingTarget.Resource source, List<Pod> pods, List<UsageSample> metrics) {
         Map<String, UsageSample> byName = new HashMap<>();
-        metrics.forEach(each -> byName.put(each.pod(), each));
+        metrics.forEach(each -> byName.put(each.name(), each));
         Set<String> ready = new HashSet<>();
         Map<String, Double> samples = new HashMap<>();
         int others = 0;

@@ -10,20 +10,20 @@ import java.util.Map;
  * @param memory in bytes; 0 if unset
  */
 public record Amounts(double cpu, double memory) {
-    static final Amounts NONE = new Amounts(0, 0);
+    public static final Amounts NONE = new Amounts(0, 0);
 
     /** @param amounts keyed by resource name */
-    static Amounts of(Map<String, BigDecimal> amounts) {
+    public static Amounts of(Map<String, BigDecimal> amounts) {
         return new Amounts(
                 amounts.getOrDefault("cpu", BigDecimal.ZERO).doubleValue(),
                 amounts.getOrDefault("memory", BigDecimal.ZERO).doubleValue());
     }
 
-    Amounts plus(Amounts other) {
+    public Amounts plus(Amounts other) {
         return new Amounts(cpu + other.cpu, memory + other.memory);
     }
 
-    Amounts minus(Amounts other) {
+    public Amounts minus(Amounts other) {
         return new Amounts(cpu - other.cpu, memory - other.memory);
     }
 

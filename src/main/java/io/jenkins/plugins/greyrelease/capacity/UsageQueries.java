@@ -36,7 +36,7 @@ record UsageQueries(String cluster, List<String> namespaces) {
     private static final String PODS = "pod=~\".+[bcdfghjklmnpqrstvwxz2456789]{5}\",pod!~\".+-[0-3][0-9]{7}-.{5}\"";
 
     /** Excludes cAdvisor's pod-level totals and the pause container. */
-    private static final String CONTAINERS = "container!=\"\",container!=\"POD\"";
+    static final String CONTAINERS = "container!=\"\",container!=\"POD\"";
 
     private String selector() {
         return labelSelector("");

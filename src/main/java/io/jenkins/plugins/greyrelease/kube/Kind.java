@@ -87,6 +87,10 @@ public record Kind<T extends HasMetadata>(
     public static final Kind<GenericKubernetesResource> POD_METRICS =
             custom("metrics.k8s.io", "v1beta1", "PodMetrics", "pods");
 
+    /** Node resource usage. Served only if a metrics server is installed. */
+    public static final Kind<GenericKubernetesResource> NODE_METRICS =
+            new Kind<>(GenericKubernetesResource.class, "metrics.k8s.io", "v1beta1", "NodeMetrics", "nodes", false);
+
     public static final Kind<SelfSubjectRulesReview> SELF_SUBJECT_RULES_REVIEW =
             clusterWide(SelfSubjectRulesReview.class, "authorization.k8s.io", "v1", "selfsubjectrulesreviews");
     /** The kind through which a client finds out its own user name. It exists in Kubernetes 1.28 and later. */

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.jenkins.plugins.greyrelease.capacity.UsageSample;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
@@ -50,7 +51,7 @@ class UsageSampleTest {
     void theContainersOfAPodAreAddedUp() {
         UsageSample sample = sample(RESPONSE);
 
-        assertThat(sample.pod()).isEqualTo("cart-1");
+        assertThat(sample.name()).isEqualTo("cart-1");
         assertThat(sample.at()).isEqualTo(Instant.parse("2026-01-05T08:00:30Z"));
         assertThat(sample.used().get("cpu")).isEqualByComparingTo("0.002007263");
         assertThat(sample.used().get("memory")).isEqualByComparingTo("1060864");

@@ -1,4 +1,4 @@
-package io.jenkins.plugins.greyrelease.autoscaler;
+package io.jenkins.plugins.greyrelease.capacity;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -13,14 +13,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * One pod's usage from the metrics API. It is parsed from the generic object because fabric8 7.3.1 misreads the windows
+ * The usage of a pod or node from the metrics API. It is parsed from the generic object because fabric8 7.3.1 misreads the windows
  * that metrics-server writes: {@code 10.065s} as 65 seconds, and {@code 14.999999s} as eleven days.
  *
  * @param at the end of the window
  * @param window the averaging period
- * @param used the pod's usage of each resource in cores or bytes, summed over all containers
+ * @param used the usage of each resource in cores or bytes, summed over all containers of a pod
  */
-record UsageSample(String pod, Instant at, Duration window, Map<String, BigDecimal> used) {
+public record UsageSample(String name, Instant at, Duration window, Map<String, BigDecimal> used) {
     private static final Pattern PART = Pattern.compile("(\\d{1,12}(?:\\.\\d{0,9})?)(h|ms|m|us|µs|ns|s)");
     private static final Map<String, BigDecimal> NANOS = Map.of(
             "h", new BigDecimal(3_600_000_000_000L),
@@ -31,20 +31,18 @@ record UsageSample(String pod, Instant at, Duration window, Map<String, BigDecim
             "µs", new BigDecimal(1_000),
             "ns", BigDecimal.ONE);
 
-    UsageSample {
+    public UsageSample {
         used = Map.copyOf(used);
     }
 
     /** Returns empty if the sample has no timestamp, because it might be stale. */
-    static Optional<UsageSample> of(GenericKubernetesResource metrics) {
+    public static Optional<UsageSample> of(GenericKubernetesResource metrics) {
         Map<String, BigDecimal> used = new TreeMap<>();
+        add(metrics.get("usage"), used);
         if (metrics.get("containers") instanceof Iterable<?> containers) {
             for (Object each : containers) {
-                if (each instanceof Map<?, ?> container && container.get("usage") instanceof Map<?, ?> usage) {
-                    usage.forEach((resource, amount) -> used.merge(
-                            String.valueOf(resource),
-                            Quantity.parse(String.valueOf(amount)).getNumericalAmount(),
-                            BigDecimal::add));
+                if (each instanceof Map<?, ?> container) {
+                    add(container.get("usage"), used);
                 }
             }
         }
@@ -54,6 +52,15 @@ record UsageSample(String pod, Instant at, Duration window, Map<String, BigDecim
                         at,
                         window(String.valueOf((Object) metrics.get("window"))),
                         used));
+    }
+
+    private static void add(Object usage, Map<String, BigDecimal> used) {
+        if (usage instanceof Map<?, ?> amounts) {
+            amounts.forEach((resource, amount) -> used.merge(
+                    String.valueOf(resource),
+                    Quantity.parse(String.valueOf(amount)).getNumericalAmount(),
+                    BigDecimal::add));
+        }
     }
 
     private static Optional<Instant> time(Object text) {
@@ -69,7 +76,7 @@ record UsageSample(String pod, Instant at, Duration window, Map<String, BigDecim
      *
      * <p>Example: {@code 1m15.5s} is 75.5 seconds.
      */
-    static Duration window(String text) {
+    public static Duration window(String text) {
         Matcher part = PART.matcher(text);
         BigDecimal nanos = BigDecimal.ZERO;
         while (part.find()) {
