@@ -108,6 +108,11 @@ public final class ControllerManager {
         return metrics.list(namespace);
     }
 
+    /** Returns the node metrics that the metrics API would serve. */
+    public List<GenericKubernetesResource> nodeMetrics() {
+        return metrics.nodes();
+    }
+
     /**
      * Sets how long the Deployment, ReplicaSet, StatefulSet and DaemonSet controllers wait before they react to a
      * change. The supplier is called for each change. The default is 1 ms.

@@ -57,6 +57,7 @@ public final class SimulatedCluster {
         server.evictions(new DisruptionEvictions(time));
         controllers = new ControllerManager(server, time, random, images);
         server.podMetrics(controllers::podMetrics);
+        server.nodeMetrics(namespace -> controllers.nodeMetrics());
         server.podLogs(controllers.kubelet()::follow);
         loads = new PodLoads(server, time);
         controllers.kubelet().loads(loads::of);

@@ -59,7 +59,8 @@ public final class KnownKinds {
             Kind.SELF_SUBJECT_ACCESS_REVIEW,
             Kind.SELF_SUBJECT_RULES_REVIEW,
             Kind.SELF_SUBJECT_REVIEW,
-            Kind.POD_METRICS);
+            Kind.POD_METRICS,
+            Kind.NODE_METRICS);
 
     private KnownKinds() {}
 

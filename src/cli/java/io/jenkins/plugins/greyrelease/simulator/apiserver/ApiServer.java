@@ -48,7 +48,8 @@ public final class ApiServer implements SimulatedApi {
     private final GarbageCollector collector;
     private final Rbac rbac = new Rbac();
     private Function<PodRequest, Optional<String>> podAnswers = podRequest -> Optional.empty();
-    private PodMetricsSource metrics;
+    private MetricsApiSource metrics;
+    private MetricsApiSource nodeMetrics;
     private PodLogs logs = PodLogs.NONE;
     private EvictionPolicy evictions = EvictionPolicy.ALLOW_ALL;
 
@@ -91,6 +92,9 @@ public final class ApiServer implements SimulatedApi {
     public <T extends HasMetadata> Listing<T> listing(Kind<T> kind, String namespace, LabelSelector selector) {
         if (kind.equals(Kind.POD_METRICS) && metrics != null) {
             return metrics.listing(kind, namespace, selector);
+        }
+        if (kind.equals(Kind.NODE_METRICS) && nodeMetrics != null) {
+            return nodeMetrics.listing(kind, namespace, selector);
         }
         return new Listing<>(list(kind, namespace, selector), Long.toString(changeLog.version()));
     }
@@ -143,8 +147,13 @@ public final class ApiServer implements SimulatedApi {
     }
 
     /** Sets the source of the metrics API. By default there is no metrics server. */
-    public void podMetrics(PodMetricsSource source) {
+    public void podMetrics(MetricsApiSource source) {
         metrics = source;
+    }
+
+    /** Sets the source of node metrics. By default there is no metrics server. */
+    public void nodeMetrics(MetricsApiSource source) {
+        nodeMetrics = source;
     }
 
     @Override
@@ -320,7 +329,8 @@ public final class ApiServer implements SimulatedApi {
             ApiRequest request = request(user, verb, kind, namespace, name);
             rbac.check(namespace == null ? request.inAllNamespaces() : request, verb, subresource);
         }
-        boolean absent = kind.equals(Kind.POD_METRICS) && metrics == null;
+        boolean absent = kind.equals(Kind.POD_METRICS) && metrics == null
+                || kind.equals(Kind.NODE_METRICS) && nodeMetrics == null;
         // Namespace is not in KnownKinds, because that would change the hash of manifests that contain one.
         if (absent || !KnownKinds.serves(kind) && !kind.equals(Kind.NAMESPACE)) {
             throw request(user, verb, kind, namespace, name)

@@ -118,7 +118,7 @@ final class ServedDiscovery {
     }
 
     private static List<String> virtualKindVerbs(Kind<?> kind) {
-        return kind.equals(Kind.POD_METRICS) ? List.of("get", "list") : List.of("create");
+        return kind.group().equals(Kind.POD_METRICS.group()) ? List.of("get", "list") : List.of("create");
     }
 
     private static ObjectNode resource(ObjectNode node, String plural, String kind, boolean namespaced) {
@@ -126,7 +126,8 @@ final class ServedDiscovery {
                 .put("singularName", kind.toLowerCase(Locale.ROOT))
                 .put("namespaced", namespaced)
                 .put("kind", kind);
-        if (SHORT_NAMES.containsKey(plural) && !kind.equals(Kind.POD_METRICS.kind())) {
+        if (SHORT_NAMES.containsKey(plural)
+                && !List.of(Kind.POD_METRICS.kind(), Kind.NODE_METRICS.kind()).contains(kind)) {
             node.putArray("shortNames").add(SHORT_NAMES.get(plural));
         }
         return node;

@@ -3,8 +3,11 @@ package io.jenkins.plugins.greyrelease.simulator.service;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.runtime.Json;
 import io.jenkins.plugins.greyrelease.simulator.registry.HttpCall;
 import io.jenkins.plugins.greyrelease.simulator.registry.HttpReply;
@@ -20,7 +23,7 @@ import java.util.regex.Pattern;
 /**
  * Responds when {@code capacityAdvice} queries Prometheus for CPU and memory usage. The responses say that each
  * container has used a constant 50 % of its requested resources during the past week. They show no restarts and no disk
- * usage.
+ * usage. For {@code rebalance}, see {@link #current}.
  */
 final class FakeUsageMetrics {
     private static final Pattern CLUSTERS = Pattern.compile("count by \\((?<label>\\w+)\\) .*");
@@ -81,12 +84,33 @@ final class FakeUsageMetrics {
         if (clusters.matches()) {
             traffic.pods(null, ".*")
                     .forEach(pod -> values.merge(Map.of(clusters.group("label"), cluster(pod)), 1.0, Double::sum));
+        } else if (query.contains("timestamp(")) {
+            current(query, values);
         } else if (query.contains("machine_cpu_cores")) {
             NODES.forEach((what, value) -> values.put(Map.of("what", what), value));
         } else if (query.contains("container_cpu") || query.contains("container_memory")) {
             containers(query, values);
         }
         return values;
+    }
+
+    /** Responds to the queries of {@code rebalance} with the usage that the metrics API reports. */
+    private void current(String query, Map<Map<String, String>, Double> values) {
+        boolean ofNodes = query.startsWith("max");
+        String resource = query.contains("container_cpu") ? "cpu" : "memory";
+        for (GenericKubernetesResource each :
+                traffic.usage(first(CLUSTER, query, "name"), ofNodes ? Kind.NODE_METRICS : Kind.POD_METRICS)) {
+            ObjectMeta meta = each.getMetadata();
+            Map<String, String> labels = ofNodes
+                    ? Map.of("node", meta.getName())
+                    : Map.of("namespace", meta.getNamespace(), "pod", meta.getName());
+            Object usage = ofNodes ? each.get("usage", resource) : each.get("containers", 0, "usage", resource);
+            if (usage != null) {
+                values.put(
+                        labels,
+                        Quantity.parse(usage.toString()).getNumericalAmount().doubleValue());
+            }
+        }
     }
 
     private void containers(String query, Map<Map<String, String>, Double> values) {

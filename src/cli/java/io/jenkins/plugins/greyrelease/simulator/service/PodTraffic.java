@@ -1,7 +1,9 @@
 package io.jenkins.plugins.greyrelease.simulator.service;
 
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.jenkins.plugins.greyrelease.kube.ApiTimes;
+import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import java.time.Duration;
 import java.time.Instant;
@@ -10,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -95,6 +98,11 @@ final class PodTraffic {
 
     private static long seconds(Instant from, Instant to) {
         return Duration.between(from, to).toSeconds();
+    }
+
+    /** See {@link MonitoredPods#usage}. */
+    List<GenericKubernetesResource> usage(Optional<String> cluster, Kind<GenericKubernetesResource> kind) {
+        return pods.usage(cluster, kind);
     }
 
     /** See {@link MonitoredPods#cluster}. */

@@ -23,7 +23,7 @@ import java.util.TreeMap;
  */
 final class LoadMetrics {
     private static final Duration SCRAPE_INTERVAL = Duration.ofSeconds(15);
-    private static final Duration WINDOW = Duration.ofSeconds(30);
+    static final Duration WINDOW = Duration.ofSeconds(30);
 
     private final LoadModel model;
     private final Scheduler time;
@@ -71,7 +71,7 @@ final class LoadMetrics {
         return "cpu".equals(load.metric()) ? now : now * 1000;
     }
 
-    private Instant lastScrape() {
+    Instant lastScrape() {
         long since = time.elapsed().toNanos() % SCRAPE_INTERVAL.toNanos();
         return time.now().minusNanos(since);
     }

@@ -44,6 +44,17 @@ public final class LoadModel {
 
     private final Map<Key, Load> loads = new HashMap<>();
 
+    private final Map<String, Long> background = new HashMap<>();
+
+    /** Adds to the millicores that a node uses outside of its pods. */
+    public void addBackground(String node, long millicores) {
+        background.merge(node, millicores, Long::sum);
+    }
+
+    long background(String node) {
+        return background.getOrDefault(node, 0L);
+    }
+
     /** Sets an app's load for one metric, replacing any earlier load for that metric. */
     public LoadModel put(String namespace, String app, Load load) {
         loads.put(new Key(namespace, app, load.metric()), load);

@@ -6,10 +6,12 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.simulator.controllers.ControllerContext;
+import io.jenkins.plugins.greyrelease.simulator.controllers.PodQueries;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -41,6 +43,49 @@ public final class MetricsServer {
             }
         }
         return all;
+    }
+
+    /** Lists the usage of each node: that of its pods, plus its {@link LoadModel#background} load. */
+    public List<GenericKubernetesResource> nodes() {
+        Map<String, Map<String, Long>> used = new HashMap<>();
+        for (Deployment app : context.deployments().list(null)) {
+            String namespace = app.getMetadata().getNamespace();
+            Collection<Pod> pods =
+                    context.pods().matching(namespace, app.getSpec().getSelector());
+            for (String resource : RESOURCES) {
+                Map<String, HpaSample> samples = metrics.samples(
+                                namespace, app.getMetadata().getName(), resource, pods)
+                        .orElse(Map.of());
+                pods.stream()
+                        .filter(pod -> samples.containsKey(pod.getMetadata().getName()))
+                        .forEach(pod -> used.computeIfAbsent(PodQueries.node(pod), node -> new HashMap<>())
+                                .merge(
+                                        resource,
+                                        samples.get(pod.getMetadata().getName()).milli(),
+                                        Long::sum));
+            }
+        }
+        return context.api().list(Kind.NODE, null, null).stream()
+                .map(node -> node.getMetadata().getName())
+                .map(node -> ofNode(node, used.getOrDefault(node, Map.of())))
+                .toList();
+    }
+
+    /** @param used in thousandths of a core or byte */
+    private GenericKubernetesResource ofNode(String node, Map<String, Long> used) {
+        Map<String, String> usage = new TreeMap<>();
+        usage.put("cpu", used.getOrDefault("cpu", 0L) + load.background(node) + "m");
+        usage.put("memory", Long.toString(used.getOrDefault("memory", 0L) / 1000));
+        return new GenericKubernetesResourceBuilder()
+                .withApiVersion(Kind.NODE_METRICS.apiVersion())
+                .withKind(Kind.NODE_METRICS.kind())
+                .withNewMetadata()
+                .withName(node)
+                .endMetadata()
+                .addToAdditionalProperties("timestamp", metrics.lastScrape().toString())
+                .addToAdditionalProperties("window", asGo(LoadMetrics.WINDOW))
+                .addToAdditionalProperties("usage", usage)
+                .build();
     }
 
     private List<GenericKubernetesResource> of(String namespace, Deployment app) {

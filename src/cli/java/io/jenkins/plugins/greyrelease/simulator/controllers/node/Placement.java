@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
@@ -18,6 +19,7 @@ import java.util.random.RandomGenerator;
  * that profile are not simulated.
  */
 final class Placement {
+    private static final Set<String> PREFERENCE = Set.of("PreferNoSchedule");
 
     /** The chosen node, or the reason why the pod is unschedulable. */
     sealed interface Result {
@@ -50,7 +52,7 @@ final class Placement {
                 reasons.merge(reason, 1, Integer::sum);
                 continue;
             }
-            long score = freeAfter(requests, node) - neighbours.penalty(node);
+            long score = freeAfter(requests, node) - neighbours.penalty(node) - taintPenalty(pod, node);
             if (score > highest) {
                 best.clear();
                 highest = score;
@@ -69,6 +71,11 @@ final class Placement {
         }
         return new Result.On(
                 best.get(best.size() == 1 ? 0 : ties.nextInt(best.size())).name());
+    }
+
+    /** {@code TaintToleration} scores a node from 0 to 100, with a weight of 3. */
+    private static long taintPenalty(Pod pod, NodeState node) {
+        return NodeRules.untolerated(pod, node.node(), PREFERENCE) == null ? 0 : 300;
     }
 
     private static String rejectionReason(Pod pod, NodeCapacity requests, NodeState node, PodAffinity neighbours) {

@@ -10,16 +10,16 @@ import java.util.List;
 
 /** A metrics server. Metrics are computed on demand and never stored. */
 @FunctionalInterface
-public interface PodMetricsSource {
+public interface MetricsApiSource {
 
     /**
-     * Lists the available pod metrics.
+     * Lists the available metrics of pods or of nodes.
      *
      * @param namespace null for all namespaces
      */
     List<GenericKubernetesResource> list(String namespace);
 
-    /** Lists the metrics of the pods that match the selector. A null selector matches everything. */
+    /** Lists the metrics that match the selector. A null selector matches everything. */
     default <T extends HasMetadata> Listing<T> listing(Kind<T> kind, String namespace, LabelSelector selector) {
         LabelSelector wanted = selector == null ? Selector.EVERYTHING : selector;
         return new Listing<>(
