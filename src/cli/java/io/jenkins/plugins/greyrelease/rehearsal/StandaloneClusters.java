@@ -55,6 +55,7 @@ public final class StandaloneClusters {
                         List.of(),
                         List.of(),
                         List.of(),
+                        List.of(),
                         List.of()),
                 time,
                 seed);

@@ -109,7 +109,12 @@ public record NodeFit(Map<String, String> selector, List<NodeSelectorTerm> terms
                 .filter(each -> "NoSchedule".equals(each.getEffect()) || "NoExecute".equals(each.getEffect()))
                 // Ignore the cordon taint, because it disappears when the node is uncordoned.
                 .filter(each -> !"node.kubernetes.io/unschedulable".equals(each.getKey()))
-                .allMatch(taint -> tolerations.stream().anyMatch(each -> tolerates(each, taint)));
+                .allMatch(this::tolerates);
+    }
+
+    /** Whether the pod tolerates the taint, whatever its effect. */
+    public boolean tolerates(Taint taint) {
+        return tolerations.stream().anyMatch(each -> tolerates(each, taint));
     }
 
     private static boolean tolerates(Toleration toleration, Taint taint) {

@@ -339,6 +339,27 @@ public record Role(
             true,
             List.of(RbacPermission.toChange("patch", Kind.STATEFUL_SET, "to reserve a pod before evicting it")));
 
+    /** The role for moving pods off overloaded nodes. */
+    public static final Role REBALANCE = new Role(
+            "grey-rebalance",
+            "rebalance.yaml",
+            List.of("rebalance"),
+            true,
+            List.of(
+                    RbacPermission.toChange("get list patch", Kind.NODE, "to taint overloaded nodes"),
+                    RbacPermission.to("list", Kind.NODE_METRICS, "to find the overloaded nodes"),
+                    RbacPermission.to("list", Kind.POD_METRICS, "to choose the pods to move"),
+                    RbacPermission.to("list", Kind.POD, "to find the pods on a node"),
+                    RbacPermission.to(
+                            "create", Kind.POD, "eviction", "to move a pod without violating a PodDisruptionBudget"),
+                    RbacPermission.to("list", Kind.PDB, "to skip the pods that cannot be evicted"),
+                    RbacPermission.toChange("get list patch", Kind.DEPLOYMENT, "to reserve a pod before evicting it"),
+                    RbacPermission.to("list", Kind.REPLICA_SET, "to find the app that a pod belongs to"),
+                    RbacPermission.to("list", Kind.SERVICE, "to check that a replacement receives traffic"),
+                    RbacPermission.to("list", Kind.ENDPOINT_SLICE, "to check that a replacement receives traffic"),
+                    RbacPermission.toChange("get create patch", Kind.CONFIG_MAP, "to record the moves"),
+                    RbacPermission.toChange("get create patch delete", Kind.LEASE, "to prevent concurrent runs")));
+
     /** The role for labelling nodes. */
     public static final Role NODE_LABELS = new Role(
             "grey-node-labels",
@@ -586,6 +607,7 @@ public record Role(
             PDB_GUARD,
             NODE_MAINTENANCE,
             NODE_MAINTENANCE_RELEASES,
+            REBALANCE,
             NODE_LABELS,
             NODE_LABEL_CHECKS,
             CAPACITY_ADVICE,

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.runtime;
 
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -70,6 +71,13 @@ public final class Futures {
             }
             throw new CompletionException(Causes.of(failure));
         });
+    }
+
+    /** Returns a future that completes after the delay. */
+    public static CompletableFuture<Void> after(Scheduler scheduler, Duration delay) {
+        CompletableFuture<Void> passed = new CompletableFuture<>();
+        scheduler.after(delay, () -> passed.complete(null));
+        return passed;
     }
 
     /** Calls {@code step} for each item sequentially, and stops at the first failure. */

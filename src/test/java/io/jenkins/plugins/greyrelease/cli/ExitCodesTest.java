@@ -174,6 +174,8 @@ class ExitCodesTest {
                 command("exec FLEET_OPTIONS --app {namespace}/{app} true"),
                 command("exec FLEET_OPTIONS --clusters east,west --on-failure ignore --app {namespace}/{app} true"),
                 command("node-labels FLEET_OPTIONS --file <nodes.csv> --apply").wholeFleet(),
+                command("rebalance FLEET_OPTIONS --cluster west --nodes west-node-1{padding}")
+                        .wholeFleet(),
                 command("capacity FLEET_OPTIONS --namespace {namespace}").skip(UNKNOWN_APP, NO_APP),
                 command("capacity FLEET_OPTIONS --apply {namespace}/{app} --no-check"),
                 command("racks FLEET_OPTIONS --namespace {namespace}").skip(UNKNOWN_APP, NO_APP),
@@ -218,6 +220,8 @@ class ExitCodesTest {
                 step("pdbGuard(namespace: '{namespace}', app: '{app}')"),
                 step("pdbGuard(namespace: '{namespace}', fix: true)").skip(UNKNOWN_APP, NO_APP),
                 step("nodeMaintenance(cluster: 'west', nodes: ['west-node-1{padding}']) { echo 'reboot' }")
+                        .wholeFleet(),
+                step("rebalance(cluster: 'west', nodes: ['west-node-1{padding}'])")
                         .wholeFleet(),
                 step("nodeLabels(file: '<nodes.csv>', apply: true)").wholeFleet(),
                 step("capacityAdvice(namespace: '{namespace}')").skip(UNKNOWN_APP, NO_APP),

@@ -106,7 +106,7 @@ final class VirtualFleet {
                         scheduler, ids, new FleetPods(clusters.clusters()), Set.of(), Optional.of(fleet), note -> {})
                 .services();
         registries = new SimulatedRegistries(fleet.registries(), scheduler, ids);
-        registries.fill(clusters, new Discovery.Found(List.of(), List.of(), List.of(), List.of(), images));
+        registries.fill(clusters, new Discovery.Found(List.of(), List.of(), List.of(), List.of(), images, List.of()));
     }
 
     SimulatedCluster cluster(String name) {

@@ -51,6 +51,7 @@ class StepBindingTest {
             hpaPolicy app: 'cart', min: 2, max: 20, cpu: '60%'
             pdbGuard app: 'cart'
             nodeMaintenance cluster: 'gd9-a', nodes: 'n1'
+            rebalance cluster: 'gd9-a'
             isolatePod app: 'cart', pod: 'worst'
             freezeOverride app: 'cart', reason: 'INC-42'
             clusterFailover from: 'gd9-a', to: 'nh-a', namespaces: 'shop'

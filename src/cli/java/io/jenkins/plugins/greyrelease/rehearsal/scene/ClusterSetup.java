@@ -69,6 +69,8 @@ public record ClusterSetup(
         SimulatedCharts charts = new SimulatedCharts(manifests);
         List<ExpectedRelease> releases = withCharts(simulated, specs, found.releases(), charts);
         prepareNodes(simulated, specs, found.drained(), time, remarks);
+        HotNodes hotNodes = new HotNodes(simulated, found.rebalanced(), clusters -> selected(specs, clusters));
+        hotNodes.addMissing(remarks);
         releases.forEach(release -> labelNodes(simulated, specs, release, remarks));
         List<String> assumed = new ArrayList<>();
         manifests.ifPresentOrElse(
@@ -105,6 +107,7 @@ public record ClusterSetup(
         if (!simulated.settle(time, SETTLE_TIMEOUT)) {
             remarks.add("some workloads were not ready when the pipeline started: " + unsettled(simulated));
         }
+        hotNodes.overload(time, remarks);
         if (!assumed.isEmpty()) {
             remarks.add("these objects are missing from the manifests and are assumed to exist in the clusters: "
                     + String.join(", ", assumed));

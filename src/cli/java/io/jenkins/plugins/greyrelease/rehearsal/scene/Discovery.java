@@ -37,6 +37,7 @@ import io.jenkins.plugins.greyrelease.step.disruption.NodeMaintenanceArgs;
 import io.jenkins.plugins.greyrelease.step.disruption.PdbGuardArgs;
 import io.jenkins.plugins.greyrelease.step.failover.ClusterFailoverArgs;
 import io.jenkins.plugins.greyrelease.step.image.HarborSyncArgs;
+import io.jenkins.plugins.greyrelease.step.rebalance.RebalanceArgs;
 import io.jenkins.plugins.greyrelease.step.release.CanaryBatchArgs;
 import io.jenkins.plugins.greyrelease.step.release.ConfigArgument;
 import io.jenkins.plugins.greyrelease.step.release.ManifestsArgument;
@@ -77,13 +78,15 @@ public final class Discovery {
      * @param drained the arguments of the steps that drain nodes
      * @param moved the arguments of the steps that move apps to other clusters
      * @param copiedImages the images that steps copy to other registries, as written in the steps
+     * @param rebalanced the arguments of the steps that move pods off overloaded nodes
      */
     public record Found(
             List<ExpectedRelease> releases,
             List<String> clusters,
             List<NodeMaintenanceArgs> drained,
             List<ClusterFailoverArgs> moved,
-            List<String> copiedImages) {
+            List<String> copiedImages,
+            List<RebalanceArgs> rebalanced) {
 
         /**
          * Returns the default namespace for manifest objects. If all releases use the same namespace, that namespace is
@@ -96,7 +99,7 @@ public final class Discovery {
         }
 
         Found with(List<ExpectedRelease> completed) {
-            return new Found(completed, clusters, drained, moved, copiedImages);
+            return new Found(completed, clusters, drained, moved, copiedImages, rebalanced);
         }
     }
 
@@ -140,7 +143,9 @@ public final class Discovery {
         if (releases.isEmpty()) {
             // A step that inspects all apps needs at least one app.
             tasks.stream()
-                    .filter(task -> task instanceof CapacityAdviceArgs || task instanceof PdbGuardArgs)
+                    .filter(task -> task instanceof CapacityAdviceArgs
+                            || task instanceof PdbGuardArgs
+                            || task instanceof RebalanceArgs)
                     .forEach(task -> releases.add(running(task, "web")));
         }
         return new Found(
@@ -158,6 +163,10 @@ public final class Discovery {
                         .filter(HarborSyncArgs.class::isInstance)
                         .map(HarborSyncArgs.class::cast)
                         .map(sync -> sync.image().toString())
+                        .toList(),
+                tasks.stream()
+                        .filter(RebalanceArgs.class::isInstance)
+                        .map(RebalanceArgs.class::cast)
                         .toList());
     }
 

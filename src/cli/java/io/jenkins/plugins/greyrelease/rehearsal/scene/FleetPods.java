@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.rehearsal.scene;
 
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.simulator.SimulatedCluster;
@@ -9,6 +10,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Gives the simulated metrics server access to the pods of all simulated clusters. That server monitors the whole
@@ -33,6 +35,14 @@ public final class FleetPods implements MonitoredPods {
             }
         }
         return all;
+    }
+
+    @Override
+    public List<GenericKubernetesResource> usage(Optional<String> cluster, Kind<GenericKubernetesResource> kind) {
+        return clusters.stream()
+                .filter(each -> cluster.map(each.name()::equals).orElse(true))
+                .flatMap(each -> each.server().listing(kind, null, null).items().stream())
+                .toList();
     }
 
     @Override

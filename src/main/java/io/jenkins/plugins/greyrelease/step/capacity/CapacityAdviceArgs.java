@@ -53,7 +53,7 @@ public record CapacityAdviceArgs(
     static final Parameter<String> SOURCE = Parameter.text("source", "Metrics source")
             .ifAbsent("the configured Prometheus server, if only one exists")
             .help("Name of the configured metrics source to query.");
-    static final Parameter<String> CLUSTER_LABEL = Parameter.text("clusterLabel", "Prometheus cluster label")
+    public static final Parameter<String> CLUSTER_LABEL = Parameter.text("clusterLabel", "Prometheus cluster label")
             .byDefault("cluster")
             .help(
                     "Prometheus label that contains the cluster name. It is used if one Prometheus server has the metrics of several clusters.")

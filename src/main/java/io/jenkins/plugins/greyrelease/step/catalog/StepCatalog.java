@@ -21,6 +21,7 @@ import io.jenkins.plugins.greyrelease.step.node.NodeLabelsArgs;
 import io.jenkins.plugins.greyrelease.step.node.RackSpreadArgs;
 import io.jenkins.plugins.greyrelease.step.pod.IsolatePodArgs;
 import io.jenkins.plugins.greyrelease.step.pod.PodExecArgs;
+import io.jenkins.plugins.greyrelease.step.rebalance.RebalanceArgs;
 import io.jenkins.plugins.greyrelease.step.release.CanaryBatchArgs;
 import io.jenkins.plugins.greyrelease.step.release.ReleaseGroupArgs;
 import io.jenkins.plugins.greyrelease.step.release.RollbackArgs;
@@ -76,6 +77,7 @@ public final class StepCatalog {
             task(HpaPolicyArgs.SPEC, HpaPolicyArgs::from),
             task(PdbGuardArgs.SPEC, PdbGuardArgs::from),
             task(NodeMaintenanceArgs.SPEC, NodeMaintenanceArgs::from),
+            task(RebalanceArgs.SPEC, RebalanceArgs::from),
             task(NodeLabelsArgs.SPEC, NodeLabelsArgs::from),
             task(CapacityAdviceArgs.SPEC, CapacityAdviceArgs::from),
             task(RackSpreadArgs.SPEC, RackSpreadArgs::from),

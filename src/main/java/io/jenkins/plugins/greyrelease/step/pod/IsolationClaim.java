@@ -20,12 +20,12 @@ import java.util.concurrent.CompletableFuture;
  * changes, so the step gets a conflict and starts again. Any claim can therefore be removed safely. For the same
  * reason, claims need no expiry time, even though a killed process can leave one behind.
  */
-final class IsolationClaim {
+public final class IsolationClaim {
     private static final String KEY = ReleaseLabels.MANAGER + "/isolating";
 
     private IsolationClaim() {}
 
-    static boolean isOn(Pod pod) {
+    public static boolean isOn(Pod pod) {
         return Workloads.annotation(pod, KEY).isPresent();
     }
 

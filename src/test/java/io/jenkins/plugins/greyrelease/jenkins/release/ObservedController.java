@@ -177,7 +177,8 @@ final class ObservedController {
         SimulatedRegistries simulated = new SimulatedRegistries(spec.registries(), time, ids);
         simulated.fill(
                 clusters,
-                new Discovery.Found(List.of(), List.of(), List.of(), List.of(), List.of("reg.example/shop/cart:2")));
+                new Discovery.Found(
+                        List.of(), List.of(), List.of(), List.of(), List.of("reg.example/shop/cart:2"), List.of()));
         clusters.clusters()
                 .forEach(cluster -> cluster.images().work("*buildkit*", new SimulatedBuilder(simulated::at)::work));
         registries = simulated.registries();

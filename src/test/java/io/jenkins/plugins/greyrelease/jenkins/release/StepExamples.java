@@ -36,6 +36,7 @@ final class StepExamples {
     /** Steps that affect all namespaces of a cluster. */
     static final List<String> WHOLE_CLUSTER = List.of(
             "nodeMaintenance: {cluster: CLUSTER, nodes: [CLUSTER-node-1], reboots: false}",
+            "rebalance: {cluster: CLUSTER}",
             "nodeLabels: {file: nodes.csv, clusters: [CLUSTER], apply: true}",
             "capacityAdvice: {clusters: [CLUSTER]}",
             "rackSpread: {clusters: [CLUSTER]}");
