@@ -61,6 +61,7 @@ parallel(
     attempt('podExec') { podExec(app: 'feed', namespace: 'shop', clusters: one, command: 'true') }
     attempt('isolatePod') { isolatePod(app: 'feed', namespace: 'shop', clusters: one, pod: 'worst') }
     attempt('capacityAdvice') { capacityAdvice(namespace: 'shop', clusters: one) }
+    attempt('rebalance') { rebalance(cluster: 'real-1', restore: true) }
     attempt('nodeLabels') {
       node {
         writeFile(file: 'nodes.csv', text: 'node,row\nnode-1,a\n')
