@@ -2,6 +2,7 @@ package io.jenkins.plugins.greyrelease.disruption;
 
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.jenkins.plugins.greyrelease.manifest.dump.DumpVolume;
 import io.jenkins.plugins.greyrelease.release.snapshot.PodState;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import java.util.Map;
@@ -53,9 +54,11 @@ final class DrainedPods {
                         .anyMatch(each -> "Ready".equals(each.getType()) && "True".equals(each.getStatus()));
     }
 
-    /** Whether the pod has an emptyDir volume, whose data is lost on eviction. */
+    /** Whether the pod has an emptyDir volume, whose data is lost on eviction. Dumps do not count as data. */
     static boolean hasEmptyDir(Pod pod) {
         return pod.getSpec().getVolumes() != null
-                && pod.getSpec().getVolumes().stream().anyMatch(each -> each.getEmptyDir() != null);
+                && pod.getSpec().getVolumes().stream()
+                        .anyMatch(each ->
+                                each.getEmptyDir() != null && !each.getName().equals(DumpVolume.NAME));
     }
 }

@@ -36,8 +36,9 @@ import java.util.stream.Stream;
  * @param json the content of {@code spec.template} as canonical JSON
  * @param basis the {@link #sizing} hashes of the templates for which the patch was computed; empty if the patch is
  *     valid for any template
+ * @param edit a change that is computed for each template. If it is present, {@code json} changes nothing
  */
-public record TemplatePatch(String json, Set<String> basis) {
+public record TemplatePatch(String json, Set<String> basis, Optional<TemplateEdit> edit) {
     private static final ObjectMapper JSON = JsonMapper.builder()
             .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
             .build();
@@ -51,6 +52,14 @@ public record TemplatePatch(String json, Set<String> basis) {
 
     public TemplatePatch {
         basis = Set.copyOf(basis);
+    }
+
+    public TemplatePatch(String json, Set<String> basis) {
+        this(json, basis, Optional.empty());
+    }
+
+    public static TemplatePatch of(TemplateEdit edit) {
+        return new TemplatePatch("{}", Set.of(), Optional.of(edit));
     }
 
     /**
@@ -178,7 +187,7 @@ public record TemplatePatch(String json, Set<String> basis) {
 
     /** Returns a content hash of ten hexadecimal digits. */
     public String hash() {
-        return Hashes.sha256(json).substring(0, 10);
+        return Hashes.sha256(edit.map(TemplateEdit::key).orElse(json)).substring(0, 10);
     }
 
     /** Returns the keys of the pod labels and annotations that the patch sets or removes. */
@@ -216,7 +225,7 @@ public record TemplatePatch(String json, Set<String> basis) {
         ObjectNode tree = tree();
         containers(tree).filter(each -> each.path(IMAGE).isTextual()).forEach(each -> ((ObjectNode) each)
                 .put(IMAGE, other.apply(each.path(IMAGE).asText())));
-        return new TemplatePatch(text(tree), basis);
+        return new TemplatePatch(text(tree), basis, edit);
     }
 
     private static Stream<JsonNode> containers(JsonNode template) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.jenkins.plugins.greyrelease.kube.KubernetesFeature;
+import io.jenkins.plugins.greyrelease.manifest.dump.DumpHook;
 import io.jenkins.plugins.greyrelease.release.PodImages;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.runtime.Json;
@@ -34,17 +35,19 @@ final class GracefulShutdownCheck {
      */
     static List<String> of(ReleaseSpec spec, PodTemplateSpec template) {
         boolean delayed = template.getSpec().getContainers().stream()
-                .anyMatch(each ->
-                        each.getLifecycle() != null && each.getLifecycle().getPreStop() != null);
+                .anyMatch(each -> DumpHook.ownHook(each).isPresent());
         if (delayed || !spec.traffic().setsRoutes() || spec.traffic().isApart()) {
             return List.of();
         }
+        boolean hasDumpHook = template.getSpec().getContainers().stream()
+                .anyMatch(each -> DumpHook.of(each).isPresent());
         return List.of("the pods of " + spec.app()
                 + " have no preStop hook. If they exit immediately on SIGTERM, they will drop any requests that gateways still send to them. To let each terminating pod serve requests for another "
                 + PRE_STOP_SECONDS
                 + " seconds, run this after the release (before Kubernetes " + KubernetesFeature.SLEEP_HOOK.enabledIn()
                 + ", use " + EXEC_HOOK + " as the preStop hook): kubectl patch deployment/" + spec.app() + " -n "
-                + spec.namespace() + " -p '" + patch(spec.app(), template) + "'");
+                + spec.namespace() + " -p '" + patch(spec.app(), template) + "'"
+                + (hasDumpHook ? ". Remove the hook of dumpOnFailure before that, and add it again afterwards" : ""));
     }
 
     /**

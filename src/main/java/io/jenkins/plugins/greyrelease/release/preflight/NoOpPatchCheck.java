@@ -19,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
 /**
  * Rejects a patch that changes nothing in any cluster, because that usually indicates an error in the patch. The
  * exception is a rerun: if the app's last release applied the same patch, the run succeeds, just as it does when the
- * same image is released again.
+ * same image is released again. A computed edit is never rejected, because it describes a state rather than a change.
  */
 final class NoOpPatchCheck {
     private NoOpPatchCheck() {}
@@ -31,9 +31,10 @@ final class NoOpPatchCheck {
     static CompletableFuture<Optional<Result>> refused(
             ReleaseSpec spec, Collection<FleetMember> clusters, List<PreflightResult> results) {
         Change change = spec.change();
-        boolean patchOnly = change.patch().isPresent()
-                && change.code().isEmpty()
-                && change.config().isEmpty();
+        boolean patchOnly =
+                change.patch().filter(patch -> patch.edit().isEmpty()).isPresent()
+                        && change.code().isEmpty()
+                        && change.config().isEmpty();
         if (!patchOnly || !results.stream().allMatch(PreflightResult.Done.class::isInstance)) {
             return CompletableFuture.completedFuture(Optional.empty());
         }

@@ -12,6 +12,7 @@ import io.jenkins.plugins.greyrelease.manifest.SpreadPatch;
 import io.jenkins.plugins.greyrelease.manifest.TemplatePatch;
 import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
 import io.jenkins.plugins.greyrelease.plan.Problems;
+import io.jenkins.plugins.greyrelease.release.PodImages;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import java.util.Map;
 import java.util.Objects;
@@ -36,6 +37,17 @@ final class PatchedTemplate {
     static Optional<PodTemplateSpec> of(
             TemplatePatch patch, HasMetadata stable, KubernetesVersion version, Problems problems) {
         PodTemplateSpec before = WorkloadFields.template(stable);
+        if (patch.edit().isPresent()) {
+            try {
+                Container main = PodImages.mainContainerFirst(
+                                stable.getMetadata().getName(), before)
+                        .get(0);
+                return Optional.of(patch.edit().get().applied(main.getName(), before));
+            } catch (ManifestException e) {
+                problems.add(e.getMessage());
+                return Optional.empty();
+            }
+        }
         PodTemplateSpec after;
         try {
             boolean needsSelector = !version.has(KubernetesFeature.SPREAD_BY_REVISION)

@@ -3,6 +3,7 @@ package io.jenkins.plugins.greyrelease.release.template;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.jenkins.plugins.greyrelease.manifest.ConfigDiff;
+import io.jenkins.plugins.greyrelease.manifest.dump.DumpHook;
 import io.jenkins.plugins.greyrelease.runtime.Json;
 import io.jenkins.plugins.greyrelease.runtime.Redaction;
 import java.util.ArrayList;
@@ -31,7 +32,7 @@ public final class TemplateDiff {
      * removed field has only one of these lines.
      */
     public static List<String> of(PodTemplateSpec before, PodTemplateSpec after) {
-        return ofJson(Json.valueToTree(before), Json.valueToTree(after));
+        return ofJson(Json.valueToTree(DumpHook.summarized(before)), Json.valueToTree(DumpHook.summarized(after)));
     }
 
     /** Like {@link #of}, for any object except a ConfigMap or a Secret, whose values would not be redacted. */

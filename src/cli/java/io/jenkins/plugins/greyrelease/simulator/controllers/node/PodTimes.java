@@ -1,10 +1,10 @@
 package io.jenkins.plugins.greyrelease.simulator.controllers.node;
 
 import io.fabric8.kubernetes.api.model.Container;
-import io.fabric8.kubernetes.api.model.Lifecycle;
 import io.fabric8.kubernetes.api.model.LifecycleHandler;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Probe;
+import io.jenkins.plugins.greyrelease.manifest.dump.DumpHook;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -77,8 +77,7 @@ final class PodTimes {
     static Duration untilGone(Pod pod, Duration termination) {
         long sleep = 0;
         for (Container each : pod.getSpec().getContainers()) {
-            Lifecycle lifecycle = each.getLifecycle();
-            sleep = Math.max(sleep, lifecycle == null ? 0 : sleep(lifecycle.getPreStop()));
+            sleep = Math.max(sleep, sleep(DumpHook.ownHook(each).orElse(null)));
         }
         Duration needed = Duration.ofSeconds(sleep).plus(termination);
         Duration gracePeriod = Duration.ofSeconds(grace(pod));
