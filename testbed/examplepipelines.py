@@ -76,6 +76,11 @@ def complete(text: str) -> str:
         text = f"def image = '{IMAGE}'\n{text}"
     if re.search(r'\bpodExec .*image:', text) and 'canaryBatch' not in text:
         text = f"canaryBatch(app: 'cart', namespace: 'shop', image: '{IMAGE}', batches: [1, 'rest']) {{ }}\n{text}"
+    if 'dumpOnFailure' in text:
+        # The simulated apps have no liveness probe
+        probe = "[name: 'cart', livenessProbe: [httpGet: [port: 8080]]]"
+        text = (f"canaryBatch(app: 'cart', namespace: 'shop', batches: ['rest'],\n"
+                f'    patch: [spec: [template: [spec: [containers: [{probe}]]]]]) {{ }}\n{text}')
     if re.search(r'''\b(sh ['"]|file:|artifact:)''', text) and not re.search(r'\b(node|pipeline) \{', text):
         text = f'node {{\n{text}}}\n'
     if 'topology.example/rack' in text and 'nodeLabels' not in text:

@@ -59,6 +59,9 @@ parallel(
   },
   pods: {
     attempt('podExec') { podExec(app: 'feed', namespace: 'shop', clusters: one, command: 'true') }
+    attempt('dumpOnFailure') {
+      dumpOnFailure(app: 'feed', namespace: 'shop', clusters: one, healthCheck: 'true', command: 'true', batches: ['rest'])
+    }
     attempt('isolatePod') { isolatePod(app: 'feed', namespace: 'shop', clusters: one, pod: 'worst') }
     attempt('capacityAdvice') { capacityAdvice(namespace: 'shop', clusters: one) }
     attempt('rebalance') { rebalance(cluster: 'real-1', restore: true) }

@@ -64,6 +64,7 @@ public final class Grey implements Runnable {
             OPERATE.with(IsolateCommand.class, "Take a pod out of service"),
             OPERATE.with(ExecCommand.class, "Run a command in all pods"),
             OPERATE.with(RebalanceCommand.class, "Relieve overloaded nodes"),
+            OPERATE.with(DumpsCommand.class, "Dump before a restart"),
             OPERATE.with(NodeLabelsCommand.class, "Label nodes from a table"),
             OPERATE.with(RacksCommand.class, "Spread apps over racks"),
             OPERATE.with(CapacityCommand.class, "Recommend CPU and memory"),

@@ -27,7 +27,7 @@ public record Role(
     public static final Role RELEASE = new Role(
             "grey-release",
             "release.yaml",
-            List.of("canaryBatch", "releaseGroup", "rollback"),
+            List.of("canaryBatch", "releaseGroup", "rollback", "dumpOnFailure"),
             false,
             List.of(
                     RbacPermission.toChange(
@@ -481,7 +481,7 @@ public record Role(
     public static final Role POD_EXEC = new Role(
             "grey-pod-exec",
             "pod-exec.yaml",
-            List.of("podExec", "exec"),
+            List.of("podExec", "exec", "dumps"),
             false,
             List.of(
                     RbacPermission.to("get", Kind.DEPLOYMENT, "to find the pods of the app"),

@@ -173,6 +173,10 @@ class ExitCodesTest {
                 command("isolate FLEET_OPTIONS --app {namespace}/{app} --list"),
                 command("exec FLEET_OPTIONS --app {namespace}/{app} true"),
                 command("exec FLEET_OPTIONS --clusters east,west --on-failure ignore --app {namespace}/{app} true"),
+                command("dumps enable FLEET_OPTIONS --app {namespace}/{app} --health-check true --no-check"),
+                command("dumps disable FLEET_OPTIONS --app {namespace}/{app} --no-check"),
+                command("dumps list FLEET_OPTIONS --app {namespace}/{app}"),
+                command("dumps download FLEET_OPTIONS --app {namespace}/{app}"),
                 command("node-labels FLEET_OPTIONS --file <nodes.csv> --apply").wholeFleet(),
                 command("rebalance FLEET_OPTIONS --cluster west --nodes west-node-1{padding}")
                         .wholeFleet(),
@@ -228,6 +232,7 @@ class ExitCodesTest {
                 step("capacityAdvice(apply: '{namespace}/{app}')"),
                 step("rackSpread(namespace: '{namespace}')").skip(UNKNOWN_APP, NO_APP),
                 step("rackSpread(apply: '{namespace}/{app}')"),
+                step("dumpOnFailure(" + TARGET + ", healthCheck: 'true')"),
                 step("isolatePod(" + TARGET + ", pod: 'worst')"),
                 step("freezeOverride(" + TARGET + ", reason: 'INC-42')"),
                 step("podExec(" + TARGET + ", command: 'true')"),

@@ -52,6 +52,7 @@ class StepBindingTest {
             pdbGuard app: 'cart'
             nodeMaintenance cluster: 'gd9-a', nodes: 'n1'
             rebalance cluster: 'gd9-a'
+            dumpOnFailure app: 'cart'
             isolatePod app: 'cart', pod: 'worst'
             freezeOverride app: 'cart', reason: 'INC-42'
             clusterFailover from: 'gd9-a', to: 'nh-a', namespaces: 'shop'

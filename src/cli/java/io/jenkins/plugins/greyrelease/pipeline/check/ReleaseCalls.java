@@ -4,6 +4,7 @@ import io.jenkins.plugins.greyrelease.step.AppName;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.capacity.CapacityAdviceArgs;
 import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
+import io.jenkins.plugins.greyrelease.step.dump.DumpOnFailureArgs;
 import io.jenkins.plugins.greyrelease.step.node.RackSpreadArgs;
 import io.jenkins.plugins.greyrelease.step.release.ReleaseRequest;
 import java.util.ArrayDeque;
@@ -124,7 +125,7 @@ public final class ReleaseCalls {
         }
 
         private void collect(StepSpec step, MethodCallExpression call) {
-            if (ReleaseRequest.isNew(step)) {
+            if (ReleaseRequest.isNew(step) || step == DumpOnFailureArgs.SPEC) {
                 calls.add(new Call(namespace(call), literal(call, "app").map(app -> AppName.of(app)
                         .name())));
             } else if (step == CapacityAdviceArgs.SPEC || step == RackSpreadArgs.SPEC) {

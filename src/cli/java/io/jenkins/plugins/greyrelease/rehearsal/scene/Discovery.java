@@ -35,6 +35,7 @@ import io.jenkins.plugins.greyrelease.step.capacity.CapacityAdviceArgs;
 import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
 import io.jenkins.plugins.greyrelease.step.disruption.NodeMaintenanceArgs;
 import io.jenkins.plugins.greyrelease.step.disruption.PdbGuardArgs;
+import io.jenkins.plugins.greyrelease.step.dump.DumpOnFailureArgs;
 import io.jenkins.plugins.greyrelease.step.failover.ClusterFailoverArgs;
 import io.jenkins.plugins.greyrelease.step.image.HarborSyncArgs;
 import io.jenkins.plugins.greyrelease.step.rebalance.RebalanceArgs;
@@ -187,7 +188,7 @@ public final class Discovery {
                 namespace,
                 AppName.of(app),
                 task.clusters(),
-                Optional.empty(),
+                task instanceof DumpOnFailureArgs dump ? dump.edit().container() : Optional.empty(),
                 Optional.of(app + ":2"),
                 Optional.empty());
     }

@@ -5,6 +5,7 @@ import io.jenkins.plugins.greyrelease.step.Parameter;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.StepSpec.Type;
 import io.jenkins.plugins.greyrelease.step.catalog.StepArguments;
+import io.jenkins.plugins.greyrelease.step.dump.DumpOnFailureArgs;
 import io.jenkins.plugins.greyrelease.step.pod.PodExecArgs;
 import io.jenkins.plugins.greyrelease.step.release.ArgumentKeys;
 import java.util.ArrayList;
@@ -68,7 +69,7 @@ final class FormValues {
 
     private static Object texts(StepSpec spec, Parameter<?> parameter, String text) {
         return switch (parameter.name()) {
-            case "command" -> command(spec, text);
+            case "command", "healthCheck" -> command(spec, text);
             case "nodes" -> nodes(text);
             case "weights", "share" -> percentages(text);
             default -> list(text, false);
@@ -111,9 +112,10 @@ final class FormValues {
         if (LISTED_COMMAND.matcher(text).matches()) {
             return list(text, false);
         }
-        // podExec passes the command to the container's shell as one string. In contrast, the start command of an image
+        // These steps pass the command to the container's shell as one string. In contrast, the start command of an
+        // image
         // must be split into arguments.
-        return spec.equals(PodExecArgs.SPEC) ? text : splitArguments(text);
+        return spec.equals(PodExecArgs.SPEC) || spec.equals(DumpOnFailureArgs.SPEC) ? text : splitArguments(text);
     }
 
     /** Splits at spaces outside quotes, and removes the quotes. */

@@ -162,7 +162,7 @@ public record PodExecArgs(
     }
 
     /** Parses the command. List items are not trimmed, because spaces in arguments may be significant. */
-    private static List<String> parseCommand(Argument argument) {
+    public static List<String> parseCommand(Argument argument) {
         Object command = argument.value();
         if (!(command instanceof Collection<?> items)) {
             return argument.text().map(text -> List.of("sh", "-c", text)).orElse(List.of());

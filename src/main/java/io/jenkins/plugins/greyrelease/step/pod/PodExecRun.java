@@ -166,8 +166,7 @@ final class PodExecRun extends AbstractTask {
     private CompletableFuture<Void> targets(FleetMember member) {
         return member.cluster()
                 .get(Kind.DEPLOYMENT, args.namespace(), args.deployment())
-                .thenCompose(app -> PodContext.pods(member.cluster(), app)
-                        .thenCompose(pods -> NeighbourPods.without(member.cluster(), app, pods)))
+                .thenCompose(app -> ExecPods.of(member.cluster(), app))
                 .handle((pods, failure) -> {
                     if (failure != null) {
                         missing.put(member.name(), KubeException.of(member.name(), "list the pods", failure));

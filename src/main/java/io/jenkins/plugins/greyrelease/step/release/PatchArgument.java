@@ -3,6 +3,7 @@ package io.jenkins.plugins.greyrelease.step.release;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.jenkins.plugins.greyrelease.manifest.ManifestException;
 import io.jenkins.plugins.greyrelease.manifest.TemplatePatch;
+import io.jenkins.plugins.greyrelease.manifest.dump.DumpEdit;
 import io.jenkins.plugins.greyrelease.runtime.Json;
 import io.jenkins.plugins.greyrelease.step.Argument;
 import io.jenkins.plugins.greyrelease.step.ArgumentReader;
@@ -11,6 +12,7 @@ import io.jenkins.plugins.greyrelease.step.Parameter;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
 import io.jenkins.plugins.greyrelease.step.capacity.AdvisedPatch;
 import io.jenkins.plugins.greyrelease.step.capacity.CapacityAdviceArgs;
+import io.jenkins.plugins.greyrelease.step.dump.DumpOnFailureArgs;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +21,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * The {@code patch} argument: a workspace file, an inline patch as a map or string, or a patch computed by
- * {@code capacityAdvice}.
+ * {@code capacityAdvice} or {@code dumpOnFailure}.
  */
 public sealed interface PatchArgument {
     Parameter<Object> PARAMETER = Parameter.any("patch", "Pod template patch")
@@ -59,15 +61,31 @@ public sealed interface PatchArgument {
         }
     }
 
+    /** The hook of {@code dumpOnFailure}. It applies to the app of the release, whichever app its arguments name. */
+    record Dump(DumpEdit edit) implements PatchArgument {
+        @Override
+        public CompletableFuture<TemplatePatch> read(StepEnvironment host, List<String> clusters) {
+            if (!host.hasPlannedClusters()
+                    && edit instanceof DumpEdit.Add add
+                    && add.commands().check().isEmpty()) {
+                host.log("the rehearsal assumes that the container has a liveness probe");
+                return CompletableFuture.completedFuture(TemplatePatch.of(add.assumingProbe()));
+            }
+            return CompletableFuture.completedFuture(TemplatePatch.of(edit));
+        }
+    }
+
     /** Parses the argument. Returns empty if it is absent or invalid. */
     static Optional<PatchArgument> read(ArgumentReader reader) {
         if (!reader.has(PARAMETER)) {
             return Optional.empty();
         }
         if (reader.value(PARAMETER) instanceof Map<?, ?> map && map.get(AdvisedPatch.KEY) instanceof Map<?, ?> advice) {
-            Map<String, Object> given = new LinkedHashMap<>();
-            advice.forEach((name, value) -> given.put(String.valueOf(name), value));
-            return advised(reader, CapacityAdviceArgs.from(given));
+            return advised(reader, CapacityAdviceArgs.from(arguments(advice)));
+        }
+        if (reader.value(PARAMETER) instanceof Map<?, ?> map
+                && map.get(DumpOnFailureArgs.SPEC.name()) instanceof Map<?, ?> dump) {
+            return Optional.of(new Dump(DumpOnFailureArgs.from(arguments(dump)).edit()));
         }
         String text = text(reader.value(PARAMETER)).strip();
         boolean inline = text.startsWith("{") || text.contains("\n") || text.contains(": ");
@@ -101,6 +119,12 @@ public sealed interface PatchArgument {
                         + " patch must be for the app that is being released. Instead of writing this patch"
                         + " yourself, call the capacityAdvice step with 'apply' set to the app, such as 'shop/cart'");
         return Optional.empty();
+    }
+
+    private static Map<String, Object> arguments(Map<?, ?> map) {
+        Map<String, Object> given = new LinkedHashMap<>();
+        map.forEach((name, value) -> given.put(String.valueOf(name), value));
+        return given;
     }
 
     private static String text(Object value) {

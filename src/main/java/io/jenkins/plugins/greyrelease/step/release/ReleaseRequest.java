@@ -20,6 +20,7 @@ import io.jenkins.plugins.greyrelease.step.RunReleases;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.TagResolver;
+import io.jenkins.plugins.greyrelease.step.dump.DumpPreflight;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -237,7 +238,8 @@ public sealed interface ReleaseRequest {
                     .thenCompose(requested -> args.config()
                             .map(config -> new ConfigSelection(host, config, requested).select())
                             .orElseGet(() -> CompletableFuture.completedFuture(requested)))
-                    .thenCompose(spec -> SpreadCheck.of(host, spec));
+                    .thenCompose(spec -> SpreadCheck.of(host, spec))
+                    .thenCompose(spec -> DumpPreflight.of(host, spec));
         }
 
         private CompletableFuture<Change> patched(StepEnvironment host, Optional<Change> rest) {

@@ -27,6 +27,7 @@ final class StepExamples {
             "capacityAdvice: {apply: NS/cart, clusters: [CLUSTER]}",
             "rackSpread: {namespace: NS, clusters: [CLUSTER]}",
             "rackSpread: {apply: NS/cart, clusters: [CLUSTER]}",
+            "dumpOnFailure: {" + APP + ", healthCheck: 'true'}",
             "isolatePod: {" + APP + ", pod: worst}",
             "freezeOverride: {" + APP + ", reason: INC-42}",
             "podExec: {" + APP + ", command: 'true'}",
