@@ -70,7 +70,7 @@ public final class Grey implements Runnable {
             OPERATE.with(CapacityCommand.class, "Recommend CPU and memory"),
             OPERATE.with(AutoscaleCommand.class, "Scale apps by metrics"),
             OPERATE.with(TrafficCommand.class, "Publish rules to proxies"),
-            OPERATE.with(EventsCommand.class, "Forward pod events"),
+            OTHER.with(EventsCommand.class),
             OTHER.with(VersionCommand.class),
             OTHER.with(BenchCommand.class),
             OTHER.with(CompletionCommand.class),

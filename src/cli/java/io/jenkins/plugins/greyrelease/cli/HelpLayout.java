@@ -77,7 +77,6 @@ final class HelpLayout {
                 lines.addAll(columns(members, width >= 2 * COLUMN_WIDTH ? 2 : 1));
             }
         }
-        lines.add("");
         Stream.of("Options: -n NAMESPACE, -o json, --dry-run, --debug. More: grey help COMMAND", ExitCodes.SUMMARY)
                 .forEach(line -> lines.add(TextTables.wrapped(line, width, "  ")));
         return String.join("\n", lines) + "\n";

@@ -29,7 +29,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The subcommands of {@code grey dumps} that run commands in pods. Like {@code grey exec}, they write to the history. */
+/** The subcommands of {@code grey dumps} that run commands in pods. They record the access in the history. */
 abstract class ReadDumpsCommand extends ChangeCommand {
     @Mixin
     private AppArgument app;

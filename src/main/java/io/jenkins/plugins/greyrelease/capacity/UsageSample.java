@@ -13,8 +13,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The usage of a pod or node from the metrics API. It is parsed from the generic object because fabric8 7.3.1 misreads the windows
- * that metrics-server writes: {@code 10.065s} as 65 seconds, and {@code 14.999999s} as eleven days.
+ * The usage of a pod or node from the metrics API. It is parsed from the generic object because fabric8 7.3.1 misreads
+ * the windows that metrics-server writes: {@code 10.065s} as 65 seconds, and {@code 14.999999s} as eleven days.
  *
  * @param at the end of the window
  * @param window the averaging period

@@ -13,7 +13,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.HexFormat;
 
-/** Copies one file from a pod. The file travels as Base64 in chunks, because the output of a command is limited text. */
+/** Copies one file from a pod, as chunks of Base64, because the output of a command is text of limited size. */
 public final class DumpDownload {
     private static final int BLOCK_BYTES = 64 << 10;
     private static final int BLOCKS_PER_CHUNK = DumpPod.MAX_OUTPUT / 2 / BLOCK_BYTES;

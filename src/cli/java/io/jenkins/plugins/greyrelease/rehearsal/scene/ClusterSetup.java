@@ -61,7 +61,6 @@ public record ClusterSetup(
             VirtualTime time,
             RandomGenerator random) {
         List<String> remarks = new ArrayList<>();
-
         List<ClusterSpec> specs = fleet.map(FleetSpec::clusters).orElseGet(() -> named(found, remarks)).stream()
                 .map(spec -> kubernetes.map(spec::simulating).orElse(spec))
                 .toList();
@@ -92,16 +91,7 @@ public record ClusterSetup(
                     assumed.addAll(objects.names());
                     assumed.addAll(assumeGateways(simulated));
                 },
-                () -> {
-                    AssumedObjects objects =
-                            AssumedObjects.of(new Manifests(List.of(), List.of(), List.of()), releases);
-                    assumed.addAll(objects.names());
-                    assumed.addAll(createInitialObjects(simulated, specs, releases, charts, remarks));
-                    generateApps(simulated, specs, withoutApp(simulated, specs, releases), time, remarks);
-                    releases.forEach(release -> generateWorkloads(simulated, specs, release));
-                    generateMovedApps(simulated, specs, found.moved(), remarks);
-                    simulated.clusters().forEach(objects::createIn);
-                });
+                () -> assumed.addAll(generateAll(simulated, specs, found.with(releases), charts, time, remarks)));
         releases.forEach(release -> markGitopsApp(simulated, specs, release));
         simulated.clusters().forEach(SteadyLoad::on);
         if (!simulated.settle(time, SETTLE_TIMEOUT)) {
@@ -113,6 +103,25 @@ public record ClusterSetup(
                     + String.join(", ", assumed));
         }
         return new ClusterSetup(simulated, List.copyOf(remarks), List.copyOf(assumed), found.with(releases), charts);
+    }
+
+    /** Generates the apps of a pipeline that has no manifests, and returns the names of the assumed objects. */
+    private static List<String> generateAll(
+            SimulatedFleet simulated,
+            List<ClusterSpec> specs,
+            Discovery.Found found,
+            SimulatedCharts charts,
+            VirtualTime time,
+            List<String> remarks) {
+        List<ExpectedRelease> releases = found.releases();
+        AssumedObjects objects = AssumedObjects.of(new Manifests(List.of(), List.of(), List.of()), releases);
+        List<String> assumed = new ArrayList<>(objects.names());
+        assumed.addAll(createInitialObjects(simulated, specs, releases, charts, remarks));
+        generateApps(simulated, specs, withoutApp(simulated, specs, releases), time, remarks);
+        releases.forEach(release -> generateWorkloads(simulated, specs, release));
+        generateMovedApps(simulated, specs, found.moved(), remarks);
+        simulated.clusters().forEach(objects::createIn);
+        return assumed;
     }
 
     /** Replaces the release of a chart with one entry for each cluster, because the values can differ by cluster. */

@@ -5,7 +5,7 @@ import io.jenkins.plugins.greyrelease.step.rebalance.RebalanceArgs;
 import org.kohsuke.stapler.DataBoundConstructor;
 import org.kohsuke.stapler.DataBoundSetter;
 
-/** The {@code rebalance} step, which moves pods off overloaded nodes. {@link RebalanceArgs#SPEC} documents its parameters. */
+/** The {@code rebalance} step. {@link RebalanceArgs#SPEC} documents its parameters. */
 public final class RebalanceStep extends GreyStep {
     @DataBoundConstructor
     public RebalanceStep() {

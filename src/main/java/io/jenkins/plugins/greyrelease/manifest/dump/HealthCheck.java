@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
  * @param clients the command needs one of these programs; empty if it needs none
  */
 public record HealthCheck(String command, List<String> clients) {
-    /** The variable with the address that the kubelet probes. An app does not have to listen on the loopback address. */
+    /** The variable with the address that the kubelet probes. An app might not listen on the loopback address. */
     static final String POD_IP = "GREY_DUMP_POD_IP";
 
     private static final String HTTP = ShellText.script("http.sh");
@@ -109,8 +109,8 @@ public record HealthCheck(String command, List<String> clients) {
     }
 
     /**
-     * Quotes a word of an exec probe. The kubelet expands {@code $(NAME)} in probes, but not in hooks. The result refers
-     * to the variable, so that it stays correct if a later release changes the value.
+     * Quotes a word of an exec probe. The kubelet expands {@code $(NAME)} in probes, but not in hooks. The result
+     * refers to the variable, so that it stays correct if a later release changes the value.
      */
     private static String expanded(String word, Container container) {
         StringBuilder text = new StringBuilder();

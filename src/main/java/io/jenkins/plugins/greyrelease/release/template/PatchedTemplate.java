@@ -9,6 +9,7 @@ import io.jenkins.plugins.greyrelease.kube.KubernetesFeature;
 import io.jenkins.plugins.greyrelease.kube.KubernetesVersion;
 import io.jenkins.plugins.greyrelease.manifest.ManifestException;
 import io.jenkins.plugins.greyrelease.manifest.SpreadPatch;
+import io.jenkins.plugins.greyrelease.manifest.TemplateEdit;
 import io.jenkins.plugins.greyrelease.manifest.TemplatePatch;
 import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
 import io.jenkins.plugins.greyrelease.plan.Problems;
@@ -38,15 +39,7 @@ final class PatchedTemplate {
             TemplatePatch patch, HasMetadata stable, KubernetesVersion version, Problems problems) {
         PodTemplateSpec before = WorkloadFields.template(stable);
         if (patch.edit().isPresent()) {
-            try {
-                Container main = PodImages.mainContainerFirst(
-                                stable.getMetadata().getName(), before)
-                        .get(0);
-                return Optional.of(patch.edit().get().applied(main.getName(), before));
-            } catch (ManifestException e) {
-                problems.add(e.getMessage());
-                return Optional.empty();
-            }
+            return edited(patch.edit().get(), stable, problems);
         }
         PodTemplateSpec after;
         try {
@@ -91,6 +84,18 @@ final class PatchedTemplate {
         }
         patchProblems.found().forEach(problems::add);
         return patchProblems.isEmpty() ? Optional.of(after) : Optional.empty();
+    }
+
+    private static Optional<PodTemplateSpec> edited(TemplateEdit edit, HasMetadata stable, Problems problems) {
+        PodTemplateSpec before = WorkloadFields.template(stable);
+        Container main = PodImages.mainContainerFirst(stable.getMetadata().getName(), before)
+                .get(0);
+        try {
+            return Optional.of(edit.applied(main.getName(), before));
+        } catch (ManifestException e) {
+            problems.add(e.getMessage());
+            return Optional.empty();
+        }
     }
 
     private static String names(PodTemplateSpec template) {

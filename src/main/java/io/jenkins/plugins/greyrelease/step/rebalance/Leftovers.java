@@ -29,7 +29,7 @@ import java.util.function.Predicate;
 
 /** The taints and pod reservations that runs of {@code rebalance} have placed in a cluster. */
 public final class Leftovers {
-    /** The prefix of a run's identity, which is the holder of the Lease and the owner of its taints and reservations. */
+    /** The prefix of a run's identity. The identity holds the Lease, and owns the run's taints and reservations. */
     static final String OWNER_PREFIX = "rebalance-";
 
     private static final int MAX_ATTEMPTS = 8;

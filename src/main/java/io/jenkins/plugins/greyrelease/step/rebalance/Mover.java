@@ -36,7 +36,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Makes the writes for one move at a time: taints nodes, reserves and evicts the pod, and waits for its replacement. */
+/** Moves one pod at a time: taints nodes, reserves and evicts the pod, and waits for its replacement. */
 final class Mover {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 

@@ -43,7 +43,7 @@ final class RebalanceRun extends AbstractTask {
     /** No move starts when the measured usage is older than this. */
     private static final Duration MAX_USAGE_AGE = Duration.ofMinutes(15);
 
-    /** The key under which the UIDs of the chosen pods are stored, so that a restart does not reset {@code maxMoves}. */
+    /** The key of the stored UIDs of the chosen pods, so that a restart does not reset {@code maxMoves}. */
     private static final String CHOSEN = "chosen";
 
     private final RebalanceArgs args;

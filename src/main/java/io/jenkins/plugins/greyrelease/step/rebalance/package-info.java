@@ -14,7 +14,7 @@
  *   <li>A pod is evicted only from an overloaded node, and only if another node has room for its requests and usage.
  *   <li>Missing or stale metrics never count as zero. Moves that the metrics may not show yet are added to them.
  *   <li>Only the step's own taint and label change on a node. Both name their owner, and expire with the owner's Lease.
- *       A run removes them when it ends, and {@link Leftovers} removes those of a killed run, never those of a live run.
+ *       A run removes them when it ends, and {@link Leftovers} removes only those of a killed run.
  *   <li>A dry run writes nothing.
  * </ol>
  */

@@ -15,19 +15,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Runs the generated hook against real JVMs. {@code process} keeps the hook away from the other JVMs of this machine. */
+/** Runs the generated hook against real JVMs. {@code process} keeps the hook away from all other JVMs. */
 @EnabledOnOs(OS.LINUX)
-@Timeout(value = TestTimeout.MINUTES, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class JvmDumpTest {
     private static final Path JAVA = Path.of(System.getProperty("java.home"), "bin", "java");
     private static final String DEADLOCK = "Found one Java-level deadlock";
@@ -61,6 +60,8 @@ class JvmDumpTest {
                 .redirectErrorStream(true)
                 .start();
         started.add(jvm);
+        // This ends the log, so that a test that waits for a missing line fails.
+        CompletableFuture.delayedExecutor(TestTimeout.MINUTES, TimeUnit.MINUTES).execute(jvm::destroyForcibly);
         log = jvm.inputReader();
         port = Integer.parseInt(log.lines()
                 .filter(line -> line.startsWith("port "))
