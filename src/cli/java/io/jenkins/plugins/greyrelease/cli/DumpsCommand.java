@@ -95,14 +95,14 @@ final class DumpsCommand implements Runnable {
         // The generated options would split a command at its commas.
         @Option(
                 names = "--command",
-                paramLabel = "COMMAND",
+                paramLabel = "SHELL_COMMAND",
                 description = "Shell command whose standard output is the dump (default: a thread dump of the"
                         + " container's JVMs).")
         private String command;
 
         @Option(
                 names = "--health-check",
-                paramLabel = "COMMAND",
+                paramLabel = "SHELL_COMMAND",
                 description = "Shell command that fails if the container is unhealthy (default: the container's"
                         + " liveness probe).")
         private String healthCheck;

@@ -142,12 +142,12 @@ abstract class ReadDumpsCommand extends ChangeCommand {
             name = "download",
             mixinStandardHelpOptions = true,
             description = {
-                "Downloads the dumps of an app to DIR/CLUSTER/POD, and verifies their checksums. Never replaces a file.",
+                "Downloads the dumps of an app to PATH/CLUSTER/POD, and verifies their checksums. Never replaces a file.",
                 "",
                 "  grey dumps download shop/cart --dir dumps"
             })
     static final class Download extends ReadDumpsCommand {
-        @Option(names = "--dir", paramLabel = "DIR", description = "Directory for the dumps (default: dumps).")
+        @Option(names = "--dir", paramLabel = "PATH", description = "Directory for the dumps (default: dumps).")
         private Path directory = Path.of("dumps");
 
         @Override

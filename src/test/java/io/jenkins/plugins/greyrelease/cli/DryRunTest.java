@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class DryRunTest {
     private static final String RUN = "run shop/cart" + TwoClusters.RELEASE;
     private static final String INTERRUPTED = "an interrupted release";
+    private static final String DUMPS = "dumps enable shop/cart --health-check true --no-check";
     private static final String FREEZE = "freeze set sale --reason Sale";
 
     @TempDir
@@ -57,6 +58,11 @@ class DryRunTest {
                 new Case(FREEZE, "freeze override shop/cart --reason INC-42", "would be overridden"),
                 new Case("", "isolate shop/cart --pod worst", "would be isolated"),
                 new Case("", "exec shop/cart -- true", "would run the command in west/cart-"),
+                new Case("", DUMPS, "dumpOnFailure"),
+                new Case(DUMPS, "dumps disable shop/cart --no-check", "dumpOnFailure"),
+                new Case(DUMPS, "dumps list shop/cart", "would read the dumps of pod cart-"),
+                new Case(DUMPS, "dumps download shop/cart --dir DIR/dumps", "would read the dumps of pod cart-"),
+                new Case("", "rebalance --cluster west", "overloaded nodes: 0 of 3"),
                 new Case("", "node-labels --file DIR/nodes.csv --apply", "1 node would be changed"),
                 new Case("", "capacity shop/cart --apply --no-check", "resources.requests"),
                 new Case("", "racks shop/cart --apply --no-check", "topologySpreadConstraints"),

@@ -178,7 +178,7 @@ class ExitCodesTest {
                 command("dumps list FLEET_OPTIONS --app {namespace}/{app}"),
                 command("dumps download FLEET_OPTIONS --app {namespace}/{app}"),
                 command("node-labels FLEET_OPTIONS --file <nodes.csv> --apply").wholeFleet(),
-                command("rebalance FLEET_OPTIONS --cluster west --nodes west-node-1{padding}")
+                command("rebalance FLEET_OPTIONS --cluster west --nodes west-node-1")
                         .wholeFleet(),
                 command("capacity FLEET_OPTIONS --namespace {namespace}").skip(UNKNOWN_APP, NO_APP),
                 command("capacity FLEET_OPTIONS --apply {namespace}/{app} --no-check"),

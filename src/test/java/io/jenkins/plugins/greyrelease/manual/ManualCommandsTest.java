@@ -29,10 +29,16 @@ class ManualCommandsTest {
     private static final Path CAPACITY_TEST =
             Path.of("src/test/java/io/jenkins/plugins/greyrelease/cli/RealCapacityTest.java");
 
+    /** The clock of the reader's clusters runs fast, so {@code grey rebalance} would reject their metrics. */
+    private static final Path REBALANCE_TEST =
+            Path.of("src/test/java/io/jenkins/plugins/greyrelease/release/RealRebalanceTest.java");
+
     private static final Map<String, Path> RUN_ELSEWHERE = Map.of(
             "mvn verify", Path.of(".ci/run"),
             "./grey capacity --fleet fleet.yaml --report capacity.html,capacity.csv", CAPACITY_TEST,
-            "./grey capacity --fleet fleet.yaml --apply shop/cart --no-check", CAPACITY_TEST);
+            "./grey capacity --fleet fleet.yaml --apply shop/cart --no-check", CAPACITY_TEST,
+            "./grey rebalance --cluster gd9-a --dry-run", REBALANCE_TEST,
+            "./grey rebalance --cluster gd9-a", REBALANCE_TEST);
 
     private static final Pattern BUILD_OR_BENCHMARK = Pattern.compile(
             "(mvn |bash \\.ci/run|([A-Z_]+=(\\w+|'[^']*') )*testbed/|export KUBECONFIG=\\$\\(testbed/|\\./grey bench (release|fleet) ).*");

@@ -103,6 +103,9 @@ class RealRebalanceTest {
         publishMetrics(nodes);
         List<NodeSpec> before = specs();
 
+        assertThat(succeeded(grey("--dry-run"))).contains("overloaded nodes: 2 of");
+        assertThat(specs()).isEqualTo(before);
+
         GreyProcess killed = grey();
         real.until("the first eviction", () -> killed.output().contains("evicted pod") || !killed.isAlive());
         killed.kill();

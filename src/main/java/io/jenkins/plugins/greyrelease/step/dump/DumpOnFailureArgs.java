@@ -87,7 +87,7 @@ public record DumpOnFailureArgs(
     static final Parameter<List<BatchSize>> BATCHES =
             ProposedRelease.BATCHES.help("Batch sizes of the release that adds or removes the hook.");
 
-    public static final StepSpec SPEC = StepSpec.of("dumpOnFailure", "save diagnostics before a restart")
+    public static final StepSpec SPEC = StepSpec.of("dumpOnFailure", "save a dump before a restart")
             .help("Releases a preStop hook that saves a dump, such as a JVM thread dump, before an unhealthy container"
                     + " restarts. The step's optional block runs after each batch to check that batch.")
             .parameters(

@@ -88,7 +88,8 @@ class ExamplesTest {
         assertThat(shell.rehearse(pipeline.toString(), "--json", "--library", LIBRARY.toString()))
                 .as(shell.err())
                 .isEqualTo(ExitCodes.OK);
-        boolean releases = Stream.of("canaryBatch", "blueGreen", "releaseGroup", "apply: '", "@Library")
+        boolean releases = Stream.of(
+                        "canaryBatch", "blueGreen", "releaseGroup", "dumpOnFailure", "apply: '", "@Library")
                 .anyMatch(Files.readString(pipeline)::contains);
         assertThat(shell.json().get("verdict").asText()).isEqualTo(releases ? "REHEARSED" : "NOTHING_RELEASED");
         assertThat(shell.json().get("violations")).isEmpty();
