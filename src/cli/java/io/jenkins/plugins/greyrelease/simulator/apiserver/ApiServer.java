@@ -46,6 +46,7 @@ public final class ApiServer implements SimulatedApi {
     private final InformerCaches caches;
     private final Watches watches;
     private final GarbageCollector collector;
+    private final NamespaceLifecycle lifecycle;
     private final Rbac rbac = new Rbac();
     private Function<PodRequest, Optional<String>> podAnswers = podRequest -> Optional.empty();
     private MetricsApiSource metrics;
@@ -65,6 +66,7 @@ public final class ApiServer implements SimulatedApi {
         this.caches = new InformerCaches(time, changeLog);
         this.watches = new Watches(time, changeLog);
         this.collector = new GarbageCollector(this, changeLog, time);
+        this.lifecycle = new NamespaceLifecycle(this, changeLog, time);
         new QuotaStatus(this, changeLog, time);
     }
 
@@ -166,7 +168,11 @@ public final class ApiServer implements SimulatedApi {
         if (Rbac.isSelfReview(kind)) {
             return rbac.review(request(user, "create", kind, object), kind, object);
         }
-        return writer.create(request(user, "create", kind, object), kind, object, options.dryRun());
+        ApiRequest request = request(user, "create", kind, object);
+        if (kind.namespaced()) {
+            lifecycle.admit(request);
+        }
+        return writer.create(request, kind, object, options.dryRun());
     }
 
     @Override
@@ -224,7 +230,11 @@ public final class ApiServer implements SimulatedApi {
     public <T extends HasMetadata> void delete(
             String user, Kind<T> kind, String namespace, String name, DeleteOptions options) {
         ApiRequest request = request(user, "delete", kind, namespace, name);
-        deletions.delete(request, kind, writer.current(request, kind), options);
+        T current = writer.current(request, kind);
+        deletions.delete(request, kind, current, options);
+        if (kind.equals(Kind.NAMESPACE) && current.getMetadata().getDeletionTimestamp() == null) {
+            lifecycle.terminate(name);
+        }
     }
 
     @Override

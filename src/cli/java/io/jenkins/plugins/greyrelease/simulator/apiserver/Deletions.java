@@ -38,7 +38,9 @@ final class Deletions {
         ObjectMeta currentMeta = current.getMetadata();
         long grace = grace(current, options);
         List<String> finalizers = finalizers(currentMeta, options.propagation());
-        if (finalizers.isEmpty() && grace == 0) {
+        // NamespaceLifecycle removes a Namespace after its contents.
+        boolean isNamespace = kind.equals(Kind.NAMESPACE);
+        if (finalizers.isEmpty() && grace == 0 && !isNamespace) {
             changeLog.remove(request.who(), kind, current);
             return;
         }
@@ -57,7 +59,7 @@ final class Deletions {
         if (first && ObjectMetadata.hasGeneration(current)) {
             ObjectMetadata.raiseGeneration(draft);
         }
-        if (ObjectWriter.finished(draft)) {
+        if (ObjectWriter.finished(draft) && !isNamespace) {
             changeLog.remove(request.who(), kind, draft);
         } else {
             changeLog.put(request.who(), "delete", kind, draft);
