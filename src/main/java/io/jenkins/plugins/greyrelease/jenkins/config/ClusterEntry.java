@@ -45,6 +45,7 @@ public final class ClusterEntry implements Describable<ClusterEntry> {
     private List<String> execEnv;
     private List<String> execSecretEnv;
     private String execApiVersion;
+    private EnvironmentsEntry testEnvironments;
 
     /** @param name the name by which releases refer to the cluster */
     @DataBoundConstructor
@@ -210,6 +211,16 @@ public final class ClusterEntry implements Describable<ClusterEntry> {
         this.execApiVersion = FormTexts.orNull(execApiVersion);
     }
 
+    /** Null if the cluster does not allow test environments. */
+    public @CheckForNull EnvironmentsEntry getTestEnvironments() {
+        return testEnvironments;
+    }
+
+    @DataBoundSetter
+    public void setTestEnvironments(@CheckForNull EnvironmentsEntry testEnvironments) {
+        this.testEnvironments = testEnvironments;
+    }
+
     /** Joins a list for a text area of the form. */
     public String lines(List<String> list) {
         return String.join("\n", list);
@@ -233,6 +244,7 @@ public final class ClusterEntry implements Describable<ClusterEntry> {
         values.put("execEnv", getExecEnv());
         values.put("execSecretEnv", getExecSecretEnv());
         values.put("execApiVersion", execApiVersion);
+        values.put("testEnvironments", testEnvironments == null ? null : testEnvironments.values());
         return values;
     }
 

@@ -19,6 +19,7 @@ import java.util.TreeMap;
  * @param simulate the cluster's size in rehearsals
  * @param manifestKinds the resources that a release is allowed to apply in addition to the default ones, such as
  *     {@code servicemonitors.monitoring.coreos.com}
+ * @param testEnvironments empty if test environments are not allowed in the cluster
  */
 public record ClusterSpec(
         String name,
@@ -27,7 +28,8 @@ public record ClusterSpec(
         List<String> namespaces,
         Optional<Access> access,
         Simulate simulate,
-        List<String> manifestKinds) {
+        List<String> manifestKinds,
+        Optional<EnvironmentsSpec> testEnvironments) {
 
     public ClusterSpec {
         labels = Collections.unmodifiableSortedMap(new TreeMap<>(labels));
@@ -35,7 +37,7 @@ public record ClusterSpec(
         manifestKinds = List.copyOf(manifestKinds);
     }
 
-    /** Creates a cluster in which a release is allowed to apply only the default kinds. */
+    /** Creates a cluster that allows only the default kinds in manifests, and no test environments. */
     public ClusterSpec(
             String name,
             String idc,
@@ -43,7 +45,7 @@ public record ClusterSpec(
             List<String> namespaces,
             Optional<Access> access,
             Simulate simulate) {
-        this(name, idc, labels, namespaces, access, simulate, List.of());
+        this(name, idc, labels, namespaces, access, simulate, List.of(), Optional.empty());
     }
 
     /** Creates a rehearsal-only cluster that has only a name. */
@@ -55,12 +57,18 @@ public record ClusterSpec(
     public ClusterSpec simulating(KubernetesVersion version) {
         Simulate changed =
                 new Simulate(simulate.nodes(), simulate.racks(), simulate.nodeCpu(), simulate.nodeMemory(), version);
-        return new ClusterSpec(name, idc, labels, namespaces, access, changed, manifestKinds);
+        return new ClusterSpec(name, idc, labels, namespaces, access, changed, manifestKinds, testEnvironments);
     }
 
     /** Returns this cluster with only one namespace. */
     public ClusterSpec limitedTo(String namespace) {
-        return new ClusterSpec(name, idc, labels, List.of(namespace), access, simulate, manifestKinds);
+        return new ClusterSpec(
+                name, idc, labels, List.of(namespace), access, simulate, manifestKinds, testEnvironments);
+    }
+
+    /** Returns this cluster with the permission to create test environments. */
+    public ClusterSpec withTestEnvironments(EnvironmentsSpec settings) {
+        return new ClusterSpec(name, idc, labels, namespaces, access, simulate, manifestKinds, Optional.of(settings));
     }
 
     /** Whether releases are allowed to make changes in the given namespace. */

@@ -174,7 +174,8 @@ public final class FleetReader {
                     namespaces(fields),
                     access.read(fields),
                     simulate(fields),
-                    manifestKinds(fields)));
+                    manifestKinds(fields),
+                    fields.child("testEnvironments").map(EnvironmentsReader::read)));
             fields.end();
         }
         return clusters;

@@ -76,7 +76,8 @@ final class InvalidEntries {
                         each.namespaces(),
                         Optional.of(new Access.Invalid(new InvalidEntry(errors))),
                         each.simulate(),
-                        each.manifestKinds()));
+                        each.manifestKinds(),
+                        each.testEnvironments()));
             }
         }
         return marked;

@@ -157,7 +157,7 @@ class FleetReaderTest {
             """))
                 .containsExactlyInAnyOrder(
                         "fleet.yaml:3: clusters[0]: unknown key 'idcc' (did you mean 'idc'?). Known keys: name, idc,"
-                                + " labels, namespaces, context, server, caCertificate, credentials, inCluster, simulate, manifestKinds",
+                                + " labels, namespaces, context, server, caCertificate, credentials, inCluster, simulate, manifestKinds, testEnvironments",
                         "fleet.yaml:4: clusters[1].name: is required",
                         "fleet.yaml:5: clusters[2].name: 'GD9-A' differs from 'gd9-a' only in letter case",
                         "fleet.yaml:6: clusters[2].simulate.nodes: 'none' must be an integer between 1 and 5000",
