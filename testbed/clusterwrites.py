@@ -17,6 +17,7 @@ IGNORED_FIELDS = re.compile('|'.join([
     r'^\.spec\.replicas$|grey-release/wrote$',  # compared by _replica_turns
     r'^\.spec\.holderIdentity$|grey-release/process$',  # the process that holds a Lease
     r'\.approval\.id$',  # the number of the step in its run
+    r'grey-release/environment-(job|build|holder|sync|hash)$',  # depend on the run of a test environment
 ]))
 MAX_DIFF_LINES = 40
 
@@ -65,8 +66,11 @@ def _mask(log: str) -> str:
     # A journal is compressed, and holds the same hashes as the objects that are compared
     log = re.sub(r'"(journal-v1[.\w]+)":"[^"]*"', r'"\1":"JOURNAL"', log)
     log = re.sub(r'(grey-release/applied-by":"[^"]+/)\w+', r'\1TEMPLATE', log)
+    # The namespace of a test environment ends with a hash of its job
+    log = re.sub(r'\b(env-[\w-]+)-[0-9a-f]{10}\b', r'\1-JOB', log)
     # The name of the run
     log = re.sub(r'\brehearsal\b|\bp\d+#1( \(http://[^)]*\))?', 'RUN', log)
+    log = log.replace('admin in run RUN', 'run RUN')  # no user starts a rehearsal
     # Jenkins does not report whether a block is empty, and so records a passed check where a rehearsal records none
     log = re.sub(r'batch (\d+) was not checked: the release step.s block contains no step that performs a check',
                  r'check of batch \1 passed', log)

@@ -148,8 +148,9 @@ class Pipeline:
         names = set(re.findall(r'\b(?:gd9|nh|bj1)-[a-z]\b', code))
         if re.search(r"'(idc|stage):", code):
             names |= {'gd9-a', 'nh-a'}
+        settings = {'testEnvironments': {'prefix': 'env-', 'quota': 'pods=30'}} if 'testEnvironment' in code else {}
         return [{'name': self._rename(name), 'context': self._rename(name), 'idc': self._rename(name.split('-')[0]),
-                 'labels': {'stage': 'prod' + self.job}} for name in sorted(names or {'gd9-a'})]
+                 'labels': {'stage': 'prod' + self.job}, **settings} for name in sorted(names or {'gd9-a'})]
 
     def _rename(self, text: str) -> str:
         return re.sub(r"\b(gd9|nh|bj1|prod|(?<=registry: ')test|(?<=@Library\(')\w+)\b", rf'\1{self.job}', text)

@@ -72,6 +72,11 @@ parallel(
       }
     }
   },
+  environment: {
+    attempt('testEnvironment') {
+      testEnvironment(cluster: 'real-1', base: 'shop', images: [feed: 'feed:2']) { echo 'tested' }
+    }
+  },
   failover: {
     attempt('clusterFailover') {
       clusterFailover(from: ['real-1'], to: ['real-2'], namespaces: ['moved'], hold: '10s')

@@ -8,6 +8,8 @@ answers:
   - match: '\./smoke-test\.sh'
     output: 200 requests, no errors
     duration: 20s
+  - match: '\./integration-test\.sh .*'
+    duration: 3m
   - match: '\./reboot\.sh .*'
     duration: 4m
   - match: '\./switch-dns\.sh .*'

@@ -14,6 +14,7 @@ import io.jenkins.plugins.greyrelease.image.Registries;
 import io.jenkins.plugins.greyrelease.image.build.ImageLocation;
 import io.jenkins.plugins.greyrelease.image.layer.LayerSpec;
 import io.jenkins.plugins.greyrelease.image.layer.Layers;
+import io.jenkins.plugins.greyrelease.kube.KubernetesVersion;
 import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
 import io.jenkins.plugins.greyrelease.manifest.KnownKinds;
 import io.jenkins.plugins.greyrelease.manifest.ManifestSet;
@@ -34,6 +35,7 @@ import io.jenkins.plugins.greyrelease.rehearsal.deploy.SimulatedDeployer;
 import io.jenkins.plugins.greyrelease.rehearsal.deploy.SimulatedScripts;
 import io.jenkins.plugins.greyrelease.rehearsal.deploy.ToolStep;
 import io.jenkins.plugins.greyrelease.rehearsal.scene.AssumedImages;
+import io.jenkins.plugins.greyrelease.rehearsal.scene.EnvironmentCharts;
 import io.jenkins.plugins.greyrelease.rehearsal.scene.SimulatedRegistries;
 import io.jenkins.plugins.greyrelease.rehearsal.trace.AssumedAnswer;
 import io.jenkins.plugins.greyrelease.rehearsal.trace.CheckRun;
@@ -228,6 +230,15 @@ final class PipelineHost extends StepHost {
                 : new SimulatedDeployer(
                         scheduler(), this::server, this::render, (script, variables) -> scripts.orElseThrow()
                                 .run(script, variables));
+    }
+
+    @Override
+    public CompletableFuture<List<HasMetadata>> renderChart(
+            HelmChart chart, String namespace, KubernetesVersion version) {
+        return context().scope().node().isEmpty()
+                ? super.renderChart(chart, namespace, version)
+                : Futures.attempt(() -> CompletableFuture.completedFuture(
+                        EnvironmentCharts.render(context(), chart, namespace, version, this::assumeForTool)));
     }
 
     private ApiServer server(String cluster) {

@@ -50,12 +50,8 @@ public final class StandaloneClusters {
         this(
                 fleet,
                 apps.isEmpty() ? Optional.of(manifests) : Optional.empty(),
-                new Discovery.Found(
+                Discovery.Found.of(
                         apps.stream().map(StandaloneClusters::generatedApp).toList(),
-                        List.of(),
-                        List.of(),
-                        List.of(),
-                        List.of(),
                         List.of()),
                 time,
                 seed);

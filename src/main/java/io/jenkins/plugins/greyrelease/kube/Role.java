@@ -490,6 +490,45 @@ public record Role(
                     RbacPermission.toChange(
                             "get create patch", Kind.CONFIG_MAP, "to record the command in the history")));
 
+    /** The role for test environments. It is needed cluster-wide, because a new namespace has no RoleBindings. */
+    public static final Role TEST_ENVIRONMENTS = new Role(
+            "grey-test-environments",
+            "test-environments.yaml",
+            List.of("testEnvironment", "env list", "env delete"),
+            true,
+            Stream.of(
+                            Stream.of(
+                                    RbacPermission.toChange(
+                                            "get list create patch delete",
+                                            Kind.NAMESPACE,
+                                            "to manage test environments"),
+                                    RbacPermission.toChange(
+                                            "list create patch", Kind.RESOURCE_QUOTA, "to limit a test environment"),
+                                    RbacPermission.toChange(
+                                            "list create patch", Kind.LIMIT_RANGE, "to give pods default requests"),
+                                    RbacPermission.to(
+                                            "list", Kind.DAEMON_SET, "to find the callers of a changed service"),
+                                    RbacPermission.to("list", Kind.POD, "to report why pods are not ready"),
+                                    RbacPermission.toChange(
+                                            "get list create patch delete",
+                                            Kind.CONFIG_MAP,
+                                            "to copy configuration and record the environment in the history")),
+                            Stream.of(
+                                            Kind.NETWORK_POLICY,
+                                            Kind.SECRET,
+                                            Kind.SERVICE_ACCOUNT,
+                                            Kind.PVC,
+                                            Kind.SERVICE,
+                                            Kind.STATEFUL_SET,
+                                            Kind.DEPLOYMENT,
+                                            Kind.JOB)
+                                    .map(kind -> RbacPermission.toChange(
+                                            "list create patch delete",
+                                            kind,
+                                            "to write the objects of a test environment")))
+                    .flatMap(each -> each)
+                    .toList());
+
     /** The role for scaling apps with {@code grey autoscale} instead of a HorizontalPodAutoscaler. */
     public static final Role AUTOSCALE = new Role(
             "grey-autoscale",
@@ -616,6 +655,7 @@ public record Role(
             CLUSTER_FAILOVER,
             FAILOVER_CHECKS,
             POD_EXEC,
+            TEST_ENVIRONMENTS,
             AUTOSCALE,
             EVENTS,
             IMAGE_BUILDS,

@@ -1,6 +1,9 @@
 package io.jenkins.plugins.greyrelease.step;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.jenkins.plugins.greyrelease.deploy.DeployException;
 import io.jenkins.plugins.greyrelease.deploy.Deployer;
+import io.jenkins.plugins.greyrelease.deploy.HelmChart;
 import io.jenkins.plugins.greyrelease.extension.Extensions;
 import io.jenkins.plugins.greyrelease.failover.MoveProgress;
 import io.jenkins.plugins.greyrelease.image.ImageRef;
@@ -8,6 +11,7 @@ import io.jenkins.plugins.greyrelease.image.Registries;
 import io.jenkins.plugins.greyrelease.image.build.ImageLocation;
 import io.jenkins.plugins.greyrelease.image.layer.LayerSpec;
 import io.jenkins.plugins.greyrelease.image.layer.Layers;
+import io.jenkins.plugins.greyrelease.kube.KubernetesVersion;
 import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
 import io.jenkins.plugins.greyrelease.manifest.ConfigFiles;
 import io.jenkins.plugins.greyrelease.manifest.ManifestSet;
@@ -200,6 +204,16 @@ public interface StepEnvironment {
     default CompletableFuture<ManifestSet> readManifests(ManifestSource source) {
         return CompletableFuture.failedFuture(
                 new IllegalStateException("cannot read " + source.path() + ": no workspace is available"));
+    }
+
+    /**
+     * Renders a chart on the machine that has the workspace, without access to a cluster.
+     *
+     * @return a future that fails with a {@link DeployException}
+     */
+    default CompletableFuture<List<HasMetadata>> renderChart(
+            HelmChart chart, String namespace, KubernetesVersion version) {
+        return CompletableFuture.failedFuture(DeployException.failed("no workspace is available"));
     }
 
     /**

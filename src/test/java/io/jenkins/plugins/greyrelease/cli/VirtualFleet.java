@@ -106,7 +106,7 @@ final class VirtualFleet {
                         scheduler, ids, new FleetPods(clusters.clusters()), Set.of(), Optional.of(fleet), note -> {})
                 .services();
         registries = new SimulatedRegistries(fleet.registries(), scheduler, ids);
-        registries.fill(clusters, new Discovery.Found(List.of(), List.of(), List.of(), List.of(), images, List.of()));
+        registries.fill(clusters, Discovery.Found.of(List.of(), images));
     }
 
     SimulatedCluster cluster(String name) {
@@ -234,6 +234,9 @@ final class VirtualFleet {
             String answer = "namespaces \"" + object.getMetadata().getNamespace() + "\" not found";
             return CompletableFuture.failedFuture(new KubeException(
                     cluster.name(), "create " + object.getKind(), KubeException.Reason.NOT_FOUND, 404, answer));
+        }
+        if (method.getName().equals("create") && Kind.NAMESPACE.equals(args[0])) {
+            namespaces.add(((HasMetadata) args[1]).getMetadata().getName());
         }
         if (WRITES.contains(method.getName())
                 && Stream.of(args)

@@ -53,6 +53,7 @@ class StepBindingTest {
             nodeMaintenance cluster: 'gd9-a', nodes: 'n1'
             rebalance cluster: 'gd9-a'
             dumpOnFailure app: 'cart'
+            testEnvironment cluster: 'a', base: 'shop', images: [cart: 'cart:2'], keep: '1h'
             isolatePod app: 'cart', pod: 'worst'
             freezeOverride app: 'cart', reason: 'INC-42'
             clusterFailover from: 'gd9-a', to: 'nh-a', namespaces: 'shop'

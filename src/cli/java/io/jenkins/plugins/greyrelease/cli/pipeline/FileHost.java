@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.cli.pipeline;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.jenkins.plugins.greyrelease.approval.Approval;
 import io.jenkins.plugins.greyrelease.approval.ApproverDirectory;
 import io.jenkins.plugins.greyrelease.approval.Vote;
@@ -7,13 +8,16 @@ import io.jenkins.plugins.greyrelease.cli.live.LiveReport;
 import io.jenkins.plugins.greyrelease.cli.live.LiveSession;
 import io.jenkins.plugins.greyrelease.cli.live.PipelineTasks;
 import io.jenkins.plugins.greyrelease.cli.live.ReleaseLines;
+import io.jenkins.plugins.greyrelease.deploy.ChartRenderer;
 import io.jenkins.plugins.greyrelease.deploy.Deployer;
+import io.jenkins.plugins.greyrelease.deploy.HelmChart;
 import io.jenkins.plugins.greyrelease.deploy.ProgramDeployer;
 import io.jenkins.plugins.greyrelease.deploy.Programs;
 import io.jenkins.plugins.greyrelease.image.Registries;
 import io.jenkins.plugins.greyrelease.image.layer.LayerSpec;
 import io.jenkins.plugins.greyrelease.image.layer.Layers;
 import io.jenkins.plugins.greyrelease.image.layer.LocalLayers;
+import io.jenkins.plugins.greyrelease.kube.KubernetesVersion;
 import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
 import io.jenkins.plugins.greyrelease.manifest.ManifestSet;
 import io.jenkins.plugins.greyrelease.manifest.ManifestSource;
@@ -60,6 +64,7 @@ final class FileHost extends StepHost {
     private final RegistryFailureLog registryErrors = new RegistryFailureLog(this::log);
     private final SharedState shared;
     private final ReleaseLines lines;
+    private final Programs tools;
     private final Deployer deployer;
     private volatile ReleaseSpec spec;
     /** Whether an unanswered prompt is shown on the terminal. */
@@ -95,8 +100,8 @@ final class FileHost extends StepHost {
         this.lines = shared.log().release(this::logPrefix);
         Programs programs = shared.session()
                 .programs(workingDirectory(), context.env(), line -> pipeline().execute(() -> log(line)));
-        this.deployer =
-                new ProgramDeployer(call -> programs.run(call).whenCompleteAsync((exit, failure) -> {}, pipeline()));
+        this.tools = call -> programs.run(call).whenCompleteAsync((exit, failure) -> {}, pipeline());
+        this.deployer = new ProgramDeployer(tools);
     }
 
     private Path workingDirectory() {
@@ -183,6 +188,12 @@ final class FileHost extends StepHost {
     @Override
     public CompletableFuture<Layers> layers(LayerSpec order) {
         return LocalLayers.ofCheckout(workingDirectory(), order, ForkJoinPool.commonPool(), this::log);
+    }
+
+    @Override
+    public CompletableFuture<List<HasMetadata>> renderChart(
+            HelmChart chart, String namespace, KubernetesVersion version) {
+        return new ChartRenderer(tools).render(chart, namespace, version);
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.KubernetesVersion;
 import io.jenkins.plugins.greyrelease.kube.fleet.ClusterSelection;
 import io.jenkins.plugins.greyrelease.kube.fleet.ClusterSpec;
+import io.jenkins.plugins.greyrelease.kube.fleet.EnvironmentsSpec;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetSpec;
 import io.jenkins.plugins.greyrelease.manifest.Manifests;
 import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
@@ -18,6 +19,7 @@ import io.jenkins.plugins.greyrelease.simulator.VirtualTime;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.ApiServer;
 import io.jenkins.plugins.greyrelease.step.AppName;
 import io.jenkins.plugins.greyrelease.step.disruption.NodeMaintenanceArgs;
+import io.jenkins.plugins.greyrelease.step.environment.TestEnvironmentArgs;
 import io.jenkins.plugins.greyrelease.step.failover.ClusterFailoverArgs;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -92,6 +94,7 @@ public record ClusterSetup(
                     assumed.addAll(assumeGateways(simulated));
                 },
                 () -> assumed.addAll(generateAll(simulated, specs, found.with(releases), charts, time, remarks)));
+        found.environments().forEach(step -> prepareBase(simulated, specs, step, manifests, remarks));
         releases.forEach(release -> markGitopsApp(simulated, specs, release));
         simulated.clusters().forEach(SteadyLoad::on);
         if (!simulated.settle(time, SETTLE_TIMEOUT)) {
@@ -122,6 +125,17 @@ public record ClusterSetup(
         generateMovedApps(simulated, specs, found.moved(), remarks);
         simulated.clusters().forEach(objects::createIn);
         return assumed;
+    }
+
+    private static void prepareBase(
+            SimulatedFleet simulated,
+            List<ClusterSpec> specs,
+            TestEnvironmentArgs step,
+            Optional<Manifests> manifests,
+            List<String> remarks) {
+        selected(specs, step.clusters())
+                .forEach(spec ->
+                        EnvironmentBases.prepare(simulated.cluster(spec.name()).server(), step, manifests, remarks));
     }
 
     /** Replaces the release of a chart with one entry for each cluster, because the values can differ by cluster. */
@@ -194,7 +208,10 @@ public record ClusterSetup(
                 .toList();
         List<String> generated = names.isEmpty() ? List.of(ONLY_CLUSTER) : names;
         remarks.add("no fleet was specified. Simulating these clusters: " + String.join(", ", generated));
-        return FleetSpec.simulated(generated).clusters();
+        return FleetSpec.simulated(generated).clusters().stream()
+                .map(spec ->
+                        found.environments().isEmpty() ? spec : spec.withTestEnvironments(EnvironmentsSpec.DEFAULT))
+                .toList();
     }
 
     private static void prepareNodes(

@@ -36,6 +36,7 @@ import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
 import io.jenkins.plugins.greyrelease.step.disruption.NodeMaintenanceArgs;
 import io.jenkins.plugins.greyrelease.step.disruption.PdbGuardArgs;
 import io.jenkins.plugins.greyrelease.step.dump.DumpOnFailureArgs;
+import io.jenkins.plugins.greyrelease.step.environment.TestEnvironmentArgs;
 import io.jenkins.plugins.greyrelease.step.failover.ClusterFailoverArgs;
 import io.jenkins.plugins.greyrelease.step.image.HarborSyncArgs;
 import io.jenkins.plugins.greyrelease.step.rebalance.RebalanceArgs;
@@ -51,6 +52,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 /**
  * Finds the clusters and apps that a Jenkinsfile refers to.
@@ -80,6 +82,7 @@ public final class Discovery {
      * @param moved the arguments of the steps that move apps to other clusters
      * @param copiedImages the images that steps copy to other registries, as written in the steps
      * @param rebalanced the arguments of the steps that move pods off overloaded nodes
+     * @param environments the arguments of the steps that create test environments
      */
     public record Found(
             List<ExpectedRelease> releases,
@@ -87,20 +90,29 @@ public final class Discovery {
             List<NodeMaintenanceArgs> drained,
             List<ClusterFailoverArgs> moved,
             List<String> copiedImages,
-            List<RebalanceArgs> rebalanced) {
+            List<RebalanceArgs> rebalanced,
+            List<TestEnvironmentArgs> environments) {
+
+        /** Returns the result for a pipeline that only releases apps and copies images. */
+        public static Found of(List<ExpectedRelease> releases, List<String> copiedImages) {
+            return new Found(releases, List.of(), List.of(), List.of(), copiedImages, List.of(), List.of());
+        }
 
         /**
          * Returns the default namespace for manifest objects. If all releases use the same namespace, that namespace is
          * the default. Otherwise, it is {@code default}.
          */
         public String namespace() {
-            List<String> all =
-                    releases.stream().map(ExpectedRelease::namespace).distinct().toList();
+            List<String> all = Stream.concat(
+                            releases.stream().map(ExpectedRelease::namespace),
+                            environments.stream().map(TestEnvironmentArgs::base))
+                    .distinct()
+                    .toList();
             return all.size() == 1 ? all.get(0) : "default";
         }
 
         Found with(List<ExpectedRelease> completed) {
-            return new Found(completed, clusters, drained, moved, copiedImages, rebalanced);
+            return new Found(completed, clusters, drained, moved, copiedImages, rebalanced, environments);
         }
     }
 
@@ -152,23 +164,17 @@ public final class Discovery {
         return new Found(
                 releases,
                 tasks.stream().flatMap(e -> e.clusters().stream()).toList(),
-                tasks.stream()
-                        .filter(NodeMaintenanceArgs.class::isInstance)
-                        .map(NodeMaintenanceArgs.class::cast)
-                        .toList(),
-                tasks.stream()
-                        .filter(ClusterFailoverArgs.class::isInstance)
-                        .map(ClusterFailoverArgs.class::cast)
-                        .toList(),
-                tasks.stream()
-                        .filter(HarborSyncArgs.class::isInstance)
-                        .map(HarborSyncArgs.class::cast)
+                only(NodeMaintenanceArgs.class, tasks),
+                only(ClusterFailoverArgs.class, tasks),
+                only(HarborSyncArgs.class, tasks).stream()
                         .map(sync -> sync.image().toString())
                         .toList(),
-                tasks.stream()
-                        .filter(RebalanceArgs.class::isInstance)
-                        .map(RebalanceArgs.class::cast)
-                        .toList());
+                only(RebalanceArgs.class, tasks),
+                only(TestEnvironmentArgs.class, tasks));
+    }
+
+    private static <T> List<T> only(Class<T> type, List<StepTask> tasks) {
+        return tasks.stream().filter(type::isInstance).map(type::cast).toList();
     }
 
     /** Runs the pipeline with steps that have no effect. */

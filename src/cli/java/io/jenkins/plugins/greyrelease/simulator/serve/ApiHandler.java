@@ -14,6 +14,7 @@ import io.jenkins.plugins.greyrelease.kube.Patch;
 import io.jenkins.plugins.greyrelease.kube.PodCommand;
 import io.jenkins.plugins.greyrelease.kube.SelectorText;
 import io.jenkins.plugins.greyrelease.kube.WriteOptions;
+import io.jenkins.plugins.greyrelease.kube.fleet.EnvironmentsSpec;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -46,8 +47,14 @@ final class ApiHandler implements HttpHandler {
      *
      * @param token the bearer token that requests must carry
      * @param writeExecutor the executor that writes responses
+     * @param environments the cluster's settings for test environments, whose namespaces are not assumed to exist
      */
-    record Served(RealTime time, JsonNode version, String token, Executor writeExecutor) {
+    record Served(
+            RealTime time,
+            JsonNode version,
+            String token,
+            Executor writeExecutor,
+            Optional<EnvironmentsSpec> environments) {
         @Override
         public String toString() {
             return "state shared by all clusters";
@@ -136,7 +143,9 @@ final class ApiHandler implements HttpHandler {
             reply.send(200, discovery.get());
             return true;
         }
-        Optional<String> namespace = ServedNamespaces.requestedName(path);
+        Optional<String> namespace = ServedNamespaces.requestedName(path)
+                .filter(name -> ServedNamespaces.isAssumed(
+                        name, ListQuery.of(exchange.getRequestURI()), served.environments()));
         namespace.ifPresent(name -> answer(
                 inSimulation(() -> ServedNamespaces.of(cluster, name)).thenApply(outputFormat(exchange, "Namespace")),
                 "GET",

@@ -45,8 +45,9 @@ record ApiPath(Kind<?> kind, String namespace, String name, String subresource) 
         String name = segments.poll();
         String subresource = segments.isEmpty() ? "" : segments.remove();
         String inside = namespace;
-        return segments.isEmpty()
-                ? KnownKinds.served(group, version, plural).map(kind -> new ApiPath(kind, inside, name, subresource))
-                : Optional.empty();
+        Optional<Kind<?>> served = group.isEmpty() && plural.equals(Kind.NAMESPACE.plural())
+                ? Optional.of(Kind.NAMESPACE)
+                : KnownKinds.served(group, version, plural);
+        return segments.isEmpty() ? served.map(kind -> new ApiPath(kind, inside, name, subresource)) : Optional.empty();
     }
 }

@@ -94,7 +94,12 @@ public final class ServedFleet implements AutoCloseable {
         realTime = new RealTime(time, live, options.pace(), onError);
         for (SimulatedCluster cluster : clusters) {
             String root = "/" + cluster.name();
-            ApiHandler.Served served = new ApiHandler.Served(realTime, version(cluster), token, threads);
+            ApiHandler.Served served = new ApiHandler.Served(
+                    realTime,
+                    version(cluster),
+                    token,
+                    threads,
+                    cluster.member().spec().testEnvironments());
             names.add(cluster.name());
             serve(new ApiHandler(cluster.port(), root, false, served), root);
             serve(new ApiHandler(cluster.port(), secretPath() + root, true, served), secretPath() + root);

@@ -5,8 +5,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.jenkins.plugins.greyrelease.kube.Cluster;
 import io.jenkins.plugins.greyrelease.kube.Kind;
+import io.jenkins.plugins.greyrelease.kube.KubeException;
+import io.jenkins.plugins.greyrelease.kube.KubeException.Reason;
 import io.jenkins.plugins.greyrelease.kube.Selector;
+import io.jenkins.plugins.greyrelease.kube.fleet.EnvironmentsSpec;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -36,9 +40,19 @@ final class ServedNamespaces {
         return rest.isEmpty() || rest.contains("/") ? Optional.empty() : Optional.of(rest);
     }
 
+    /** Whether this class answers the request. Test environments are stored, and are served like other objects. */
+    static boolean isAssumed(String name, ListQuery query, Optional<EnvironmentsSpec> environments) {
+        return environments
+                .filter(settings ->
+                        name.isEmpty() ? query.text("labelSelector") != null : name.startsWith(settings.prefix()))
+                .isEmpty();
+    }
+
     static CompletableFuture<JsonNode> of(Cluster cluster, String name) {
         if (!name.isEmpty()) {
-            return CompletableFuture.completedFuture(
+            return Futures.recover(
+                    cluster.get(Kind.NAMESPACE, null, name).thenApply(Json::<JsonNode>valueToTree),
+                    cause -> cause instanceof KubeException kube && kube.reason() == Reason.NOT_FOUND,
                     namespace(name).put("kind", "Namespace").put("apiVersion", "v1"));
         }
         return Futures.all(

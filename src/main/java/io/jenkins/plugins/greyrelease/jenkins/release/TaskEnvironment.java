@@ -1,12 +1,18 @@
 package io.jenkins.plugins.greyrelease.jenkins.release;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.jenkins.plugins.greyrelease.deploy.ChartRenderer;
+import io.jenkins.plugins.greyrelease.deploy.HelmChart;
 import io.jenkins.plugins.greyrelease.extension.Extensions;
 import io.jenkins.plugins.greyrelease.failover.MoveProgress;
 import io.jenkins.plugins.greyrelease.image.Registries;
 import io.jenkins.plugins.greyrelease.image.layer.LayerSpec;
 import io.jenkins.plugins.greyrelease.image.layer.Layers;
 import io.jenkins.plugins.greyrelease.jenkins.config.InstalledExtensions;
+import io.jenkins.plugins.greyrelease.kube.KubernetesVersion;
 import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
+import io.jenkins.plugins.greyrelease.manifest.ManifestSet;
+import io.jenkins.plugins.greyrelease.manifest.ManifestSource;
 import io.jenkins.plugins.greyrelease.release.BuildMark;
 import io.jenkins.plugins.greyrelease.release.Release;
 import io.jenkins.plugins.greyrelease.release.ReleaseEvent;
@@ -162,6 +168,17 @@ final class TaskEnvironment implements StepEnvironment {
     @Override
     public CompletableFuture<Void> writeFile(String path, String text) {
         return callbacks.writeFile(path, text);
+    }
+
+    @Override
+    public CompletableFuture<ManifestSet> readManifests(ManifestSource source) {
+        return callbacks.readManifests(source);
+    }
+
+    @Override
+    public CompletableFuture<List<HasMetadata>> renderChart(
+            HelmChart chart, String namespace, KubernetesVersion version) {
+        return new ChartRenderer(new RunPrograms(callbacks::runProgram, scheduler())).render(chart, namespace, version);
     }
 
     @Override

@@ -3,15 +3,19 @@ package io.jenkins.plugins.greyrelease.jenkins.step;
 import hudson.AbortException;
 import hudson.model.Computer;
 import hudson.model.Run;
+import io.jenkins.plugins.greyrelease.deploy.Programs;
 import io.jenkins.plugins.greyrelease.failover.MoveProgress;
 import io.jenkins.plugins.greyrelease.image.layer.LayerSpec;
 import io.jenkins.plugins.greyrelease.image.layer.Layers;
 import io.jenkins.plugins.greyrelease.jenkins.config.JobDefaults;
+import io.jenkins.plugins.greyrelease.jenkins.release.AgentWorkspace;
 import io.jenkins.plugins.greyrelease.jenkins.release.FreezeOverridePermission;
 import io.jenkins.plugins.greyrelease.jenkins.release.PodExecPermission;
 import io.jenkins.plugins.greyrelease.jenkins.release.ReleaseManager;
 import io.jenkins.plugins.greyrelease.jenkins.release.RunCallbacks;
 import io.jenkins.plugins.greyrelease.jenkins.release.StepTasks;
+import io.jenkins.plugins.greyrelease.manifest.ManifestSet;
+import io.jenkins.plugins.greyrelease.manifest.ManifestSource;
 import io.jenkins.plugins.greyrelease.release.BuildMark;
 import io.jenkins.plugins.greyrelease.release.ReleaseHooks.Verdict;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
@@ -175,6 +179,16 @@ final class ErrandExecution extends StepExecution {
         @Override
         public CompletableFuture<Void> writeFile(String path, String text) {
             return pipeline().writeFile(path, text);
+        }
+
+        @Override
+        public CompletableFuture<ManifestSet> readManifests(ManifestSource source) {
+            return pipeline().readManifests(source);
+        }
+
+        @Override
+        public CompletableFuture<Programs.Exit> runProgram(Programs.Call call) {
+            return AgentWorkspace.run(pipeline()::workspace, call, this::log);
         }
 
         @Override

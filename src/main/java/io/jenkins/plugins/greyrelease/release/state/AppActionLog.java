@@ -50,29 +50,36 @@ public final class AppActionLog {
 
     /** Adds a line to the record of the app in this cluster. */
     public static CompletableFuture<Void> add(Cluster cluster, String namespace, String app, Entry action) {
-        return add(cluster, namespace, ReleaseLabels.objectName(app), action, 1);
+        return add(cluster, namespace, ReleaseLabels.objectName(app), action, MAX_LINES, 1);
+    }
+
+    /** Like {@link #add}, but keeps only the newest {@code limit} lines that have the action's message code. */
+    public static CompletableFuture<Void> addLimited(
+            Cluster cluster, String namespace, String app, Entry action, int limit) {
+        return add(cluster, namespace, ReleaseLabels.objectName(app), action, limit, 1);
     }
 
     private static CompletableFuture<Void> add(
-            Cluster cluster, String namespace, String name, Entry action, int attempt) {
+            Cluster cluster, String namespace, String name, Entry action, int limit, int attempt) {
         return KubeCalls.find(cluster, Kind.CONFIG_MAP, namespace, name)
                 .thenCompose(found -> found.isPresent()
-                        ? cluster.update(Kind.CONFIG_MAP, found.get(), with(found.get(), action), WriteOptions.FOR_REAL)
+                        ? cluster.update(
+                                Kind.CONFIG_MAP, found.get(), with(found.get(), action, limit), WriteOptions.FOR_REAL)
                         : cluster.create(
                                 Kind.CONFIG_MAP,
-                                with(ReleaseRecord.empty(namespace, name), action),
+                                with(ReleaseRecord.empty(namespace, name), action, limit),
                                 WriteOptions.FOR_REAL))
                 .<Void>thenApply(written -> null)
                 .exceptionallyCompose(failure -> {
                     KubeException cause = KubeCalls.cause(cluster.name(), "write configmap/" + name, failure);
                     boolean changed = cause.reason() == Reason.CONFLICT || cause.reason() == Reason.ALREADY_EXISTS;
                     return changed && attempt < MAX_ATTEMPTS
-                            ? add(cluster, namespace, name, action, attempt + 1)
+                            ? add(cluster, namespace, name, action, limit, attempt + 1)
                             : CompletableFuture.failedFuture(cause);
                 });
     }
 
-    private static ConfigMap with(ConfigMap map, Entry action) {
+    private static ConfigMap with(ConfigMap map, Entry action, int limit) {
         Message message = action.message()
                 .map(text -> text.length() <= MAX_TEXT_LENGTH ? text : text.substring(0, MAX_TEXT_LENGTH) + "…");
         List<String> lines = new ArrayList<>(lines(map));
@@ -80,6 +87,12 @@ public final class AppActionLog {
                         .put("at", action.at().toString())
                         .put("by", action.by()))
                 .toString());
+        List<String> similar = lines.stream()
+                .filter(line -> read(line)
+                        .filter(each -> each.message().code().equals(message.code()))
+                        .isPresent())
+                .toList();
+        similar.subList(0, Math.max(0, similar.size() - limit)).forEach(lines::remove);
         List<String> kept = lines.subList(Math.max(0, lines.size() - MAX_LINES), lines.size());
         return new ConfigMapBuilder(map)
                 .addToData(KEY, String.join("\n", kept) + "\n")

@@ -7,6 +7,7 @@ import io.jenkins.plugins.greyrelease.step.capacity.CapacityAdviceArgs;
 import io.jenkins.plugins.greyrelease.step.disruption.NodeMaintenanceArgs;
 import io.jenkins.plugins.greyrelease.step.disruption.PdbGuardArgs;
 import io.jenkins.plugins.greyrelease.step.dump.DumpOnFailureArgs;
+import io.jenkins.plugins.greyrelease.step.environment.TestEnvironmentArgs;
 import io.jenkins.plugins.greyrelease.step.failover.ClusterFailoverArgs;
 import io.jenkins.plugins.greyrelease.step.freeze.FreezeOverrideArgs;
 import io.jenkins.plugins.greyrelease.step.gate.JiraChangeArgs;
@@ -83,6 +84,7 @@ public final class StepCatalog {
             task(CapacityAdviceArgs.SPEC, CapacityAdviceArgs::from),
             task(RackSpreadArgs.SPEC, RackSpreadArgs::from),
             task(DumpOnFailureArgs.SPEC, DumpOnFailureArgs::from),
+            task(TestEnvironmentArgs.SPEC, TestEnvironmentArgs::from),
             task(IsolatePodArgs.SPEC, IsolatePodArgs::from),
             task(ClusterFailoverArgs.SPEC, ClusterFailoverArgs::from),
             task(FreezeOverrideArgs.SPEC, FreezeOverrideArgs::from),

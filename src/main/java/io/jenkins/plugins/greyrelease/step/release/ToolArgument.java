@@ -111,8 +111,28 @@ public record ToolArgument(DeployTool tool, boolean acceptsSharedConfig, boolean
         return Optional.of(new ToolArgument(tool, options.acceptsSharedConfig(), options.installs()));
     }
 
-    private static HelmChart chart(ArgumentReader reader, String app) {
+    /** Parses {@code helm} for a step that only renders the chart, and has neither {@code image} nor a Helm release. */
+    public static HelmChart chartToRender(ArgumentReader reader, String defaultRelease) {
         KeyedArgument keys = new KeyedArgument(reader, HELM, ArgumentKeys.HELM.names());
+        HelmChart chart = chart(keys, defaultRelease);
+        if (chart.reuseValues() || !chart.kubeContext().isEmpty()) {
+            keys.bad(
+                    chart.reuseValues() ? "reuseValues" : "kubeContext",
+                    "is not supported, because the chart is rendered without a cluster");
+        }
+        chart.imageKeys().forEach(key -> keys.bad(key, "has a placeholder for an image. Set the image itself"));
+        return chart;
+    }
+
+    private static HelmChart chart(ArgumentReader reader, String app) {
+        HelmChart chart = chart(new KeyedArgument(reader, HELM, ArgumentKeys.HELM.names()), app);
+        if (!chart.imageKeys().isEmpty() && !reader.has(CanaryBatchArgs.IMAGE)) {
+            reader.problem(CanaryBatchArgs.IMAGE, "is required, because a value in {0} refers to it", HELM);
+        }
+        return chart;
+    }
+
+    private static HelmChart chart(KeyedArgument keys, String app) {
         String release = keys.text("release");
         HelmChart chart = new HelmChart(
                 release.isEmpty() ? app : release,
@@ -130,9 +150,6 @@ public record ToolArgument(DeployTool tool, boolean acceptsSharedConfig, boolean
         }
         if (chart.chart().startsWith("-")) {
             keys.bad("chart", "must be a directory, an archive, a chart in a repository, or an OCI reference");
-        }
-        if (!chart.imageKeys().isEmpty() && !reader.has(CanaryBatchArgs.IMAGE)) {
-            reader.problem(CanaryBatchArgs.IMAGE, "is required, because a value in {0} refers to it", HELM);
         }
         return chart;
     }

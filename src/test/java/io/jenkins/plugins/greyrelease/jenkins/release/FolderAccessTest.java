@@ -235,6 +235,7 @@ class FolderAccessTest {
         Set<String> clusterWide = CLUSTER_WIDE.getOrDefault(example.substring(0, example.indexOf(':')), Set.of());
         assertThat(controller.calls.stream()
                         .filter(call -> !call.granted() && !isAllowedOutsideNamespace(call, clusterWide))
+                        .filter(call -> !(example.startsWith("testEnvironment") && isForOwnEnvironment(call)))
                         .distinct())
                 .isEmpty();
         assertThat(queries().stream()
@@ -242,6 +243,12 @@ class FolderAccessTest {
                         .filter(NO_NAMESPACE.asPredicate().negate())
                         .distinct())
                 .isEmpty();
+    }
+
+    /** {@code RandomEnvironmentsTest} checks which Namespace objects the step changes. */
+    private static boolean isForOwnEnvironment(Call call) {
+        return call.cluster().equals("east")
+                && (call.kind().equals(Kind.NAMESPACE) || call.namespace().startsWith("env-main-"));
     }
 
     private static boolean isAllowedOutsideNamespace(Call call, Set<String> clusterWide) {

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.jenkins.release;
 
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.jenkins.plugins.greyrelease.extension.Extensions;
 import io.jenkins.plugins.greyrelease.failover.MoveProgress;
@@ -39,7 +40,9 @@ import io.jenkins.plugins.greyrelease.rehearsal.scene.SimulatedRegistries;
 import io.jenkins.plugins.greyrelease.release.ReleaseHooks.Verdict;
 import io.jenkins.plugins.greyrelease.release.fleet.ReleaseEngine;
 import io.jenkins.plugins.greyrelease.runtime.Ids;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import io.jenkins.plugins.greyrelease.simulator.SeededIds;
+import io.jenkins.plugins.greyrelease.simulator.SimulatedCluster;
 import io.jenkins.plugins.greyrelease.simulator.SimulatedFleet;
 import io.jenkins.plugins.greyrelease.simulator.VirtualTime;
 import io.jenkins.plugins.greyrelease.simulator.registry.HttpCall;
@@ -97,9 +100,9 @@ final class ObservedController {
 
     private static final String FLEET = """
             clusters:
-              - {name: east, simulate: {nodes: 3, racks: 3, nodeCpu: 32, nodeMemory: 128Gi}}
-              - {name: west, simulate: {nodes: 3, racks: 3, nodeCpu: 32, nodeMemory: 128Gi}}
-              - {name: north, simulate: {nodes: 3, racks: 3, nodeCpu: 32, nodeMemory: 128Gi}}
+              - {name: east, testEnvironments: {prefix: env-, quota: {pods: 9}}, simulate: {nodes: 3, racks: 3, nodeCpu: 32, nodeMemory: 128Gi}}
+              - {name: west, testEnvironments: {prefix: env-, quota: {pods: 9}}, simulate: {nodes: 3, racks: 3, nodeCpu: 32, nodeMemory: 128Gi}}
+              - {name: north, testEnvironments: {prefix: env-, quota: {pods: 9}}, simulate: {nodes: 3, racks: 3, nodeCpu: 32, nodeMemory: 128Gi}}
             registries:
               - {name: main, url: 'https://reg.example'}
               - {name: copy, url: 'https://copy.example'}
@@ -174,11 +177,16 @@ final class ObservedController {
         String apps = APP.replace("NS", "shop") + APP.replace("NS", "shop2") + APP.replace("NS", "pay");
         clusters =
                 new StandaloneClusters(spec, Manifests.parse("apps.yaml", apps, "default"), List.of(), time, 1).fleet();
+        for (String namespace : List.of("shop", "shop2", "pay")) {
+            GenericKubernetesResource object = Json.convertValue(
+                    Map.of("apiVersion", "v1", "kind", "Namespace", "metadata", Map.of("name", namespace)),
+                    Kind.NAMESPACE.type());
+            clusters.clusters().forEach(each -> each.server().create(SimulatedCluster.OWNER, Kind.NAMESPACE, object));
+        }
         SimulatedRegistries simulated = new SimulatedRegistries(spec.registries(), time, ids);
         simulated.fill(
                 clusters,
-                new Discovery.Found(
-                        List.of(), List.of(), List.of(), List.of(), List.of("reg.example/shop/cart:2"), List.of()));
+                Discovery.Found.of(List.of(), List.of("reg.example/shop/cart:2")));
         clusters.clusters()
                 .forEach(cluster -> cluster.images().work("*buildkit*", new SimulatedBuilder(simulated::at)::work));
         registries = simulated.registries();

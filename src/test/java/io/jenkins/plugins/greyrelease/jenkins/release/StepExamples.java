@@ -28,6 +28,7 @@ final class StepExamples {
             "rackSpread: {namespace: NS, clusters: [CLUSTER]}",
             "rackSpread: {apply: NS/cart, clusters: [CLUSTER]}",
             "dumpOnFailure: {" + APP + ", healthCheck: 'true'}",
+            "testEnvironment: {cluster: CLUSTER, base: NS, branch: main, images: {cart: 'reg.example/shop/cart:2'}, keep: 1h}",
             "isolatePod: {" + APP + ", pod: worst}",
             "freezeOverride: {" + APP + ", reason: INC-42}",
             "podExec: {" + APP + ", command: 'true'}",

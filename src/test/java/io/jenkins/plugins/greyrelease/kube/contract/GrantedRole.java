@@ -97,7 +97,7 @@ public final class GrantedRole {
     public void assertAllPermissionsUsed() {
         SortedSet<String> needed = new TreeSet<>(used);
         needed.addAll(NOT_SEEN.keySet());
-        needed.removeAll(OPTIONAL);
+        needed.removeIf(each -> OPTIONAL.contains(each) && !listed(rules).contains(each));
         assertThat(listed(rules)).isEqualTo(needed);
     }
 }
