@@ -61,6 +61,7 @@ public final class Grey implements Runnable {
             INSPECT.with(ImagesCommand.class, "Show base images in use"),
             OPERATE.with(FreezeCommand.class, "Block releases for a time"),
             OPERATE.with(FailoverCommand.class, "Move apps off a cluster"),
+            OPERATE.with(EnvCommand.class, "Manage test environments"),
             OPERATE.with(IsolateCommand.class, "Take a pod out of service"),
             OPERATE.with(ExecCommand.class, "Run a command in all pods"),
             OPERATE.with(RebalanceCommand.class, "Relieve overloaded nodes"),

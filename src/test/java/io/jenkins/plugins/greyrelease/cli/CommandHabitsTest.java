@@ -80,7 +80,9 @@ class CommandHabitsTest {
                         Map.entry("freeze list", WHOLE_CLUSTER),
                         Map.entry("events", WHOLE_CLUSTER),
                         Map.entry("doctor", "checks namespaces, before any app exists"),
-                        Map.entry("traffic", "takes a ConfigMap as NAMESPACE/NAME"))),
+                        Map.entry("traffic", "takes a ConfigMap as NAMESPACE/NAME"),
+                        Map.entry("env list", "concerns namespaces"),
+                        Map.entry("env delete", "concerns namespaces"))),
         JSON(
                 command -> CommonOptions.find(command, OutputOption.class).isPresent(),
                 Map.of(
@@ -105,6 +107,7 @@ class CommandHabitsTest {
                                                 "versions",
                                                 "images",
                                                 "freeze list",
+                                                "env list",
                                                 "traffic")
                                         .map(name -> Map.entry(name, READS)),
                                 Stream.of(Map.entry(

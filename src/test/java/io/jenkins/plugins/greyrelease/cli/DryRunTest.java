@@ -17,13 +17,14 @@ class DryRunTest {
     private static final String RUN = "run shop/cart" + TwoClusters.RELEASE;
     private static final String INTERRUPTED = "an interrupted release";
     private static final String DUMPS = "dumps enable shop/cart --health-check true --no-check";
+    private static final String EXPIRED = "an expired test environment";
     private static final String FREEZE = "freeze set sale --reason Sale";
 
     @TempDir
     Path directory;
 
     /**
-     * @param before a command to run first, or {@link #INTERRUPTED}
+     * @param before a command to run first, {@link #INTERRUPTED} or {@link #EXPIRED}
      * @param shown text that the dry run must print
      */
     record Case(String before, String line, String shown) {
@@ -56,6 +57,7 @@ class DryRunTest {
                 new Case("", FREEZE, "would set sale in east, west"),
                 new Case(FREEZE, "freeze lift sale", "would lift sale in east, west"),
                 new Case(FREEZE, "freeze override shop/cart --reason INC-42", "would be overridden"),
+                new Case(EXPIRED, "env delete --expired", "would delete env-main-"),
                 new Case("", "isolate shop/cart --pod worst", "would be isolated"),
                 new Case("", "exec shop/cart -- true", "would run the command in west/cart-"),
                 new Case("", DUMPS, "dumpOnFailure"),
@@ -78,6 +80,8 @@ class DryRunTest {
                 "autoscale.yaml", "apps: [{app: cart, namespace: shop, min: 4, max: 6, policies: [{cpu: 60%}]}]");
         if (test.before().equals(INTERRUPTED)) {
             clusters.interruptRelease();
+        } else if (test.before().equals(EXPIRED)) {
+            clusters.expiredEnvironment();
         } else if (!test.before().isEmpty()) {
             clusters.grey(ExitCodes.OK, test.before());
         }

@@ -13,6 +13,7 @@ import io.jenkins.plugins.greyrelease.manifest.Manifests;
 import io.jenkins.plugins.greyrelease.simulator.VirtualTime;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
+import io.jenkins.plugins.greyrelease.step.environment.EnvironmentRig;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -58,7 +59,7 @@ class ExitCodesTest {
     private static final String FLEET = """
             clusters:
               - {name: east, context: east, simulate: {nodes: 3, racks: 3, nodeCpu: 16, nodeMemory: 64Gi}}
-              - {name: west, context: west, simulate: {nodes: 3, racks: 3, nodeCpu: 16, nodeMemory: 64Gi}}
+              - {name: west, context: west, testEnvironments: {prefix: env-, quota: {pods: 9}}, simulate: {nodes: 3, racks: 3, nodeCpu: 16, nodeMemory: 64Gi}}
             registries:
               - {name: main, url: 'https://reg.example'}
               - {name: copy, url: 'https://copy.example'}
@@ -199,6 +200,8 @@ class ExitCodesTest {
                         .expect(UNREACHABLE_CLUSTER, ExitCodes.BAD_INPUT, "add --off west"),
                 command("traffic {namespace}/{app} FLEET_OPTIONS --clusters west --write RULES")
                         .keepsRunning(GOOD_INPUT, UNREACHABLE_CLUSTER, UNKNOWN_NAMESPACE, UNKNOWN_APP),
+                command("env list FLEET_OPTIONS").wholeFleet(),
+                command("env delete FLEET_OPTIONS --expired").wholeFleet(),
                 command("freeze list FLEET_OPTIONS").wholeFleet(),
                 command("freeze override FLEET_OPTIONS --app {namespace}/{app} --reason INC-42"),
                 command("load-classes").coveredBy("creates its own simulated clusters, and takes no input"),
@@ -233,6 +236,7 @@ class ExitCodesTest {
                 step("rackSpread(namespace: '{namespace}')").skip(UNKNOWN_APP, NO_APP),
                 step("rackSpread(apply: '{namespace}/{app}')"),
                 step("dumpOnFailure(" + TARGET + ", healthCheck: 'true')"),
+                step("testEnvironment(cluster: 'west', base: '{namespace}', images: ['{app}': '" + IMAGE + "']) {}"),
                 step("isolatePod(" + TARGET + ", pod: 'worst')"),
                 step("freezeOverride(" + TARGET + ", reason: 'INC-42')"),
                 step("podExec(" + TARGET + ", command: 'true')"),
@@ -410,6 +414,7 @@ class ExitCodesTest {
                     FleetReader.read("fleet.yaml", FLEET),
                     Manifests.load(Path.of(shell.file("cluster.yaml", APP + AROUND_APP)), "default"),
                     List.of(IMAGE));
+            EnvironmentRig.createBase(fleet.cluster("west").server());
             if (needsHistory()) {
                 fleet.setImage("shop", "cart", IMAGE);
             }

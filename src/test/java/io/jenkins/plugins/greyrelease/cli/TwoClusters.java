@@ -9,6 +9,7 @@ import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetReader;
 import io.jenkins.plugins.greyrelease.manifest.Manifests;
 import io.jenkins.plugins.greyrelease.release.freeze.FreezeStore;
+import io.jenkins.plugins.greyrelease.step.environment.EnvironmentRig;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,7 +25,8 @@ final class TwoClusters {
     private static final String FLEET = """
             clusters:
               - {name: east, context: east, simulate: {nodes: 3, racks: 3, nodeCpu: 16, nodeMemory: 64Gi}}
-              - {name: west, context: west, simulate: {nodes: 3, racks: 3, nodeCpu: 16, nodeMemory: 64Gi}}
+              - {name: west, context: west, simulate: {nodes: 3, racks: 3, nodeCpu: 16, nodeMemory: 64Gi},
+                 testEnvironments: {prefix: env-, quota: {pods: 9}}}
             registries: [{name: main, url: 'https://reg.example'}]
             """;
 
@@ -87,6 +89,11 @@ final class TwoClusters {
         return new ObjectMapper()
                 .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
                 .readTree(fleet.stdout());
+    }
+
+    /** Creates a test environment of shop in west that has expired, and returns its name. */
+    String expiredEnvironment() {
+        return EnvironmentRig.expired(fleet.cluster("west").server(), "main");
     }
 
     /** Leaves a release of shop/cart in its first batch, without an owner. */

@@ -40,7 +40,7 @@ final class ReaderFleet implements AutoCloseable {
     private static final String FLEET = """
         clusters:
           - {name: gd9-a, idc: gd9, context: gd9-a}
-          - {name: gd9-b, idc: gd9, context: gd9-b}
+          - {name: gd9-b, idc: gd9, context: gd9-b, testEnvironments: {prefix: env-, quota: {pods: 9}}}
           - {name: nh-a, idc: nh, context: nh-a}
         registries: [{name: test, url: "%s"}]
         prometheus: {url: "%s"}

@@ -142,7 +142,7 @@ final class ReaderTerminal implements AutoCloseable {
     private List<String> connected(List<String> printed) throws IOException {
         String kubeconfig = fleet().kubeconfig();
         List<String> args = new ArrayList<>(localized(printed));
-        int options = List.of("freeze", "dumps").contains(printed.get(0)) ? 2 : 1;
+        int options = List.of("freeze", "dumps", "env").contains(printed.get(0)) ? 2 : 1;
         if (printed.contains("--kubeconfig")) {
             args.set(args.indexOf("--kubeconfig") + 1, kubeconfig);
         } else {
