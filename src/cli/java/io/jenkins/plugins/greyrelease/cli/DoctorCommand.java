@@ -78,7 +78,8 @@ final class DoctorCommand extends FleetCommand {
             Map<String, CompletableFuture<List<String>>> modes = new LinkedHashMap<>();
             for (ClusterSpec each : fleet.clusters()) {
                 List<String> where = namespaces.isEmpty() ? each.namespaces() : namespaces;
-                CompletableFuture<ClusterCheck> checkup = ClusterCheck.of(client, each.name(), where, Role.ALL, live);
+                CompletableFuture<ClusterCheck> checkup =
+                        ClusterCheck.of(client, each.name(), where, roles(each), live);
                 all.put(each.name(), checkup);
                 Cluster cluster =
                         client.fleet().member(each.name()).orElseThrow().cluster();
@@ -99,6 +100,15 @@ final class DoctorCommand extends FleetCommand {
         }
         output.setResult(Map.of("clusters", List.copyOf(findings.values())));
         return code;
+    }
+
+    /** The role for test environments is too powerful to recommend for a cluster that does not allow them. */
+    private List<Role> roles(ClusterSpec cluster) {
+        boolean needsEnvironments = cluster.testEnvironments().isPresent()
+                || steps.stream().anyMatch(Role.TEST_ENVIRONMENTS.steps()::contains);
+        return Role.ALL.stream()
+                .filter(role -> needsEnvironments || !role.equals(Role.TEST_ENVIRONMENTS))
+                .toList();
     }
 
     private void note(String cluster, String text) {

@@ -98,6 +98,16 @@ class DoctorCommandTest {
     }
 
     @Test
+    void recommendsTheRoleForTestEnvironmentsOnlyWhereItIsWanted() {
+        new GrantedRole("release.yaml").in(simulated.cluster("gd9-a").server(), "shop");
+
+        doctor("--namespace", "shop");
+        assertThat(shell.out()).doesNotContain("test-environments.yaml");
+        assertThat(doctor("--namespace", "shop", "--step", "testEnvironment")).isEqualTo(ExitCodes.FAILED);
+        assertThat(shell.out()).contains("test-environments.yaml");
+    }
+
+    @Test
     void missingPermissionIsReportedWithPurposeAndRemedy() {
         simulated
                 .cluster("gd9-b")
