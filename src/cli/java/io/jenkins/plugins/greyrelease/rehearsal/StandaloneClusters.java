@@ -51,8 +51,7 @@ public final class StandaloneClusters {
                 fleet,
                 apps.isEmpty() ? Optional.of(manifests) : Optional.empty(),
                 Discovery.Found.of(
-                        apps.stream().map(StandaloneClusters::generatedApp).toList(),
-                        List.of()),
+                        apps.stream().map(StandaloneClusters::generatedApp).toList(), List.of()),
                 time,
                 seed);
     }

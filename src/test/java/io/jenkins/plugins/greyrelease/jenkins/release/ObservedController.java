@@ -184,9 +184,7 @@ final class ObservedController {
             clusters.clusters().forEach(each -> each.server().create(SimulatedCluster.OWNER, Kind.NAMESPACE, object));
         }
         SimulatedRegistries simulated = new SimulatedRegistries(spec.registries(), time, ids);
-        simulated.fill(
-                clusters,
-                Discovery.Found.of(List.of(), List.of("reg.example/shop/cart:2")));
+        simulated.fill(clusters, Discovery.Found.of(List.of(), List.of("reg.example/shop/cart:2")));
         clusters.clusters()
                 .forEach(cluster -> cluster.images().work("*buildkit*", new SimulatedBuilder(simulated::at)::work));
         registries = simulated.registries();
