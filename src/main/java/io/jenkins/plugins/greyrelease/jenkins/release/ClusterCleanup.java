@@ -5,6 +5,7 @@ import hudson.model.PeriodicWork;
 import io.jenkins.plugins.greyrelease.jenkins.config.GreyReleaseConfiguration;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
 import io.jenkins.plugins.greyrelease.step.environment.Environments;
+import io.jenkins.plugins.greyrelease.step.rebalance.Leftovers;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -15,8 +16,9 @@ public final class ClusterCleanup extends PeriodicWork {
 
     private static final Duration PERIOD = Duration.ofMinutes(5);
 
-    private final CleanupRounds rounds = new CleanupRounds(List.of(new CleanupRounds.Chore(
-            "delete the expired test environments", ClusterCleanup::deleteExpiredEnvironments)));
+    private final CleanupRounds rounds = new CleanupRounds(List.of(
+            new CleanupRounds.Chore("delete the expired test environments", ClusterCleanup::deleteExpiredEnvironments),
+            new CleanupRounds.Chore("remove the expired taints of rebalance", ClusterCleanup::removeExpiredTaints)));
 
     @Override
     public long getRecurrencePeriod() {
@@ -37,6 +39,17 @@ public final class ClusterCleanup extends PeriodicWork {
                 .orElseGet(() -> CompletableFuture.completedFuture(List.of()))
                 .thenApply(deleted -> deleted.stream()
                         .map(each -> "deleted the expired test environment " + each.name())
+                        .toList());
+    }
+
+    private static CompletableFuture<List<String>> removeExpiredTaints(FleetMember member) {
+        // rebalance never runs in a cluster that is limited to some namespaces.
+        if (!member.spec().namespaces().isEmpty()) {
+            return CompletableFuture.completedFuture(List.of());
+        }
+        return Leftovers.removeExpired(member.cluster(), ReleaseManager.get().scheduler())
+                .thenApply(nodes -> nodes.stream()
+                        .map(node -> "removed the taint of a killed rebalance run from node " + node)
                         .toList());
     }
 }
