@@ -66,6 +66,7 @@ def _mask(log: str) -> str:
     # A journal is compressed, and holds the same hashes as the objects that are compared
     log = re.sub(r'"(journal-v1[.\w]+)":"[^"]*"', r'"\1":"JOURNAL"', log)
     log = re.sub(r'(grey-release/applied-by":"[^"]+/)\w+', r'\1TEMPLATE', log)
+    log = _number(log, r'"(rebalance-\w{10})"', 'REBALANCE')
     # The namespace of a test environment ends with a hash of its job
     log = re.sub(r'\b(env-[\w-]+)-[0-9a-f]{10}\b', r'\1-JOB', log)
     # The name of the run

@@ -79,7 +79,8 @@ def complete(text: str) -> str:
     if 'dumpOnFailure' in text:
         # The simulated apps have no liveness probe
         probe = "[name: 'cart', livenessProbe: [httpGet: [port: 8080]]]"
-        text = (f"canaryBatch(app: 'cart', namespace: 'shop', batches: ['rest'],\n"
+        clusters = ''.join(re.findall(r'clusters: \[.*?], ', text)[:1])
+        text = (f"canaryBatch(app: 'cart', namespace: 'shop', {clusters}batches: ['rest'],\n"
                 f'    patch: [spec: [template: [spec: [containers: [{probe}]]]]]) {{ }}\n{text}')
     if re.search(r'''\b(sh ['"]|file:|artifact:)''', text) and not re.search(r'\b(node|pipeline) \{', text):
         text = f'node {{\n{text}}}\n'
