@@ -561,7 +561,7 @@ step.rackSpread.share.help: '一个应用的 Pod 最多可以有百分之多少�
 step.rackSpread.apply.label: '要添加分布约束的应用'
 step.rackSpread.apply.help: '要添加拓扑分布约束的 Deployment，例如 ''cart'' 或 ''shop/cart''。'
 step.rackSpread.batches.default: '1, rest'
-step.dumpOnFailure.title: '在重启前保存诊断信息'
+step.dumpOnFailure.title: '在重启前保存转储'
 step.dumpOnFailure.help: '发布一个 preStop 钩子，在不健康的容器重启前保存转储，例如 JVM 线程转储。该步骤的可选代码块在每个批次之后运行，用于检查该批次。'
 step.dumpOnFailure.container.help: '要添加钩子的容器名称。'
 step.dumpOnFailure.container.default: '应用的主容器；设置 ''remove'' 时为所有容器'
