@@ -13,7 +13,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** {@code grey dumps}: releases the hook of {@code dumpOnFailure}, and reads the dumps that it has saved. */
@@ -28,18 +27,7 @@ import picocli.CommandLine.Spec;
             ReadDumpsCommand.ListDumps.class,
             ReadDumpsCommand.Download.class
         })
-final class DumpsCommand implements Runnable {
-    @Spec
-    private CommandSpec spec;
-
-    @Override
-    public void run() {
-        throw new ParameterException(
-                spec.commandLine(),
-                "missing command. Specify one of: "
-                        + String.join(", ", spec.subcommands().keySet()));
-    }
-
+final class DumpsCommand extends CommandWithSubcommands {
     /** A command that runs {@code dumpOnFailure}. */
     abstract static class HookRelease extends ChangeCommand {
         @Mixin

@@ -28,11 +28,8 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code grey env}: lists and deletes test environments. */
 @Command(
@@ -41,19 +38,7 @@ import picocli.CommandLine.Spec;
         description = "Lists and deletes the namespaces that testEnvironment has created.",
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {EnvCommand.ListEnvironments.class, EnvCommand.DeleteEnvironments.class})
-final class EnvCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Override
-    public void run() {
-        throw new ParameterException(
-                spec.commandLine(),
-                "missing command. Specify one of: "
-                        + String.join(", ", spec.subcommands().keySet()));
-    }
-
+final class EnvCommand extends CommandWithSubcommands {
     /** Queries the selected clusters that allow test environments. */
     private static FleetResponses<List<Environment>> query(
             LiveSession session, Function<Environments, CompletableFuture<List<Environment>>> query)

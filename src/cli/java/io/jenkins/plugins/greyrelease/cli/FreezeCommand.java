@@ -33,7 +33,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -51,18 +50,7 @@ import picocli.CommandLine.Spec;
             FreezeCommand.LiftFreeze.class,
             FreezeCommand.OverrideFreezes.class
         })
-final class FreezeCommand implements Runnable {
-    @Spec
-    private CommandSpec spec;
-
-    @Override
-    public void run() {
-        throw new ParameterException(
-                spec.commandLine(),
-                "missing command. Specify one of: "
-                        + String.join(", ", spec.subcommands().keySet()));
-    }
-
+final class FreezeCommand extends CommandWithSubcommands {
     /** A command that changes one freeze in each selected cluster. */
     abstract static class Change extends ChangeCommand {
         @Parameters(paramLabel = "NAME", description = "Name of the freeze, such as year-end.")
