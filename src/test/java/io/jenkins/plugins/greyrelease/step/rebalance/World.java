@@ -100,7 +100,7 @@ final class World {
         server.podMetrics(namespace -> podMetrics);
         server.observe(change -> {
             if (change.before() instanceof Pod before) {
-                podChanged(before, (Pod) change.after());
+                podChanged(before, (Pod) change.after(), change.who());
             } else if (change.before() instanceof Node before && change.who().equals(SimulatedClusterPort.WHO)) {
                 nodeChanged(before, (Node) change.after());
             } else if (change.before() instanceof Deployment before && change.after() instanceof Deployment after) {
@@ -223,9 +223,12 @@ final class World {
         rig.time.after(SCRAPE_INTERVAL, this::scrape);
     }
 
-    private void podChanged(Pod before, Pod after) {
+    private void podChanged(Pod before, Pod after, String who) {
         boolean ends = PodState.active(before) && (after == null || !PodState.active(after));
-        if (ends && requested.contains(before.getMetadata().getUid())) {
+        // A controller can delete the pod while the request for its eviction is on its way.
+        if (ends
+                && who.equals(SimulatedClusterPort.WHO)
+                && requested.contains(before.getMetadata().getUid())) {
             checkEviction(before);
         }
         boolean isolated = after != null && !app(before).isEmpty() && app(after).isEmpty();
